@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the headers of scheduled messages. It checks them first, because a refused batch fails
- * other threads' messages too.
+ * Builds the headers of scheduled messages. Validates them before sending, because the broker would
+ * reject the whole batch, including other threads' messages.
  */
 final class Scheduling {
   private static final byte TOPIC_RESOURCE = 2;
@@ -66,8 +66,8 @@ final class Scheduling {
   }
 
   /**
-   * An ordinary topic would show the message at once. A user without DescribeConfigs can't be
-   * warned.
+   * Rejects an ordinary topic, whose consumers would see the message immediately. The check is
+   * skipped if the user lacks the DescribeConfigs permission.
    */
   private void requireScheduleTopic(String topic) {
     var request =

@@ -43,7 +43,10 @@ final class ScheduledLoop extends AbstractScheduledEventExecutor implements IoEv
   private final EpollPoller.Sockets sockets;
   private final IoHandlerContext withoutWaiting = new WithoutWaiting();
 
-  /** Many shards get one task a turn, and an array queue would be cold in the cache each time. */
+  /**
+   * A linked queue, because many shards get only one task per turn. An array queue would then miss
+   * the CPU cache on every turn.
+   */
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
   private final ArrayDeque<Runnable> atTurnEnd = new ArrayDeque<>();
@@ -56,7 +59,10 @@ final class ScheduledLoop extends AbstractScheduledEventExecutor implements IoEv
   private volatile State state = State.OPEN;
   private volatile long closeByNs;
 
-  /** Not volatile: a thread only compares it with itself, and always sees its own writes. */
+  /**
+   * Need not be volatile: a thread only checks whether it is the worker, and always sees its own
+   * writes.
+   */
   private @Nullable Thread worker;
 
   ScheduledLoop(ShardScheduler scheduler, EpollPoller poller) {
@@ -79,7 +85,7 @@ final class ScheduledLoop extends AbstractScheduledEventExecutor implements IoEv
   }
 
   private long serve(long beganNs) {
-    // A report that comes during this turn is left to the next, which it has signalled.
+    // If a socket becomes ready during this turn, the poller schedules another turn to handle it.
     boolean polls = !sockets.isWatched();
     if (polls) {
       handler.run(withoutWaiting);
@@ -118,7 +124,10 @@ final class ScheduledLoop extends AbstractScheduledEventExecutor implements IoEv
     }
   }
 
-  /** Closing a channel queues tasks, so this takes turns until none is left. */
+  /**
+   * Runs one step of the shutdown. Closing a channel queues more tasks, so this requests further
+   * turns until the queue is empty or the timeout expires.
+   */
   private long closeDown() {
     runTasks();
     Defects.guard(handler::prepareToDestroy);

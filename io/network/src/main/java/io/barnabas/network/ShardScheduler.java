@@ -15,17 +15,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the shards on as many worker threads as the load needs (decision 63). A worker takes turns
- * of any shard that has work. An idle worker waits in the poller if that is vacant, and parks
- * otherwise. Thread-safe.
+ * Runs the shards on as many worker threads as the load needs (decision 63). A turn is one
+ * iteration of a shard's event loop, and any worker may run it. An idle worker waits in the poller
+ * if no other worker is polling, and parks otherwise. Thread-safe.
  *
- * <p>No work is stranded, because of three invariants:
+ * <p>Three invariants ensure that queued work always runs:
  *
  * <ul>
- *   <li>A worker lowers {@link #running} before its last look at the queues, and whoever adds to a
- *       queue reads {@link #running} afterwards. So at least one of them sees the other.
- *   <li>While no worker runs, one waits in the poller, and no longer than until the first timer.
- *   <li>While any worker runs, the watchdog is armed. It replaces workers that are in a long turn.
+ *   <li>A worker decrements {@link #running} before it checks the queues for the last time. A
+ *       thread that adds to a queue reads {@link #running} afterwards. At least one of the two
+ *       therefore sees the other's write.
+ *   <li>While no worker is running, one worker waits in the poller, at most until the next timer is
+ *       due.
+ *   <li>While any worker is running, the watchdog is armed. It replaces workers that are in a long
+ *       turn.
  * </ul>
  */
 final class ShardScheduler implements AutoCloseable {
@@ -35,10 +38,13 @@ final class ShardScheduler implements AutoCloseable {
   /** How often busy workers are checked. */
   private static final long WATCHDOG_NS = 4_000_000;
 
-  /** A turn that lasts so long holds up other shards, so another worker takes them over. */
+  /** After a turn has run this long, another worker takes over the waiting shards. */
   private static final long SLOW_NS = 3_500_000;
 
-  /** A worker whose turn lasts so long is replaced, however many others are. */
+  /**
+   * After a turn has run this long, its worker counts as blocked. Each blocked worker gets its own
+   * replacement.
+   */
   private static final long BLOCKED_NS = 100_000_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(ShardScheduler.class);
@@ -58,9 +64,9 @@ final class ShardScheduler implements AutoCloseable {
 
   private enum Poll {
     VACANT,
-    /** By a worker that counts as running. */
+    /** The poller is held by a worker that counts as running. */
     TAKEN,
-    /** By an idle worker. */
+    /** An idle worker is waiting in the poller. */
     SLEEPING
   }
 
@@ -97,7 +103,7 @@ final class ShardScheduler implements AutoCloseable {
     watchdog = new Watchdog("shard-watchdog", WATCHDOG_NS, this::checkWorkers);
   }
 
-  /** The time of deadlines, which Netty's timers use too. */
+  /** Reads the clock used for deadlines, which is also the clock of Netty's timers. */
   static long nowNs() {
     return Ticker.systemTicker().nanoTime();
   }
@@ -116,7 +122,7 @@ final class ShardScheduler implements AutoCloseable {
     watchdog.start();
   }
 
-  /** Has a worker take what was signalled, unless enough workers are running. */
+  /** Wakes a worker if work is queued and fewer workers are running than the load needs. */
   void wake() {
     int width = load.width();
     if (running < width && hasWork()) {
@@ -169,7 +175,7 @@ final class ShardScheduler implements AutoCloseable {
     }
   }
 
-  /** What the watchdog does. */
+  /** The watchdog's periodic check: measures the load, and adds a worker if needed. */
   private void checkWorkers() {
     long nowNs = nowNs();
     load.measure(nowNs, stalledWorkers(nowNs));
@@ -183,8 +189,9 @@ final class ShardScheduler implements AutoCloseable {
   }
 
   /**
-   * A worker that only waits for a core seems stalled too, and more workers would make that worse.
-   * So short stalls count as one. If they are long tasks, the load soon calls for more workers.
+   * Counts the stalled workers. All short stalls together count as one, because those workers may
+   * only be waiting for a CPU, and more workers would make that worse. If long tasks are the cause,
+   * the load measurement soon adds workers.
    */
   private int stalledWorkers(long nowNs) {
     int blocked = 0;
@@ -200,7 +207,7 @@ final class ShardScheduler implements AutoCloseable {
     return blocked + (isAnySlow ? 1 : 0);
   }
 
-  /** Runs what is queued, and ends the threads. Not from a shard. */
+  /** Runs the queued work and stops the threads. Must not be called from a shard. */
   @Override
   public void close() {
     List<Worker> idle;
@@ -221,7 +228,7 @@ final class ShardScheduler implements AutoCloseable {
     private final List<ShardTurns> ready = new ArrayList<>();
     private volatile boolean isParked;
 
-    /** Of the current turn, or of the last until the worker sleeps. */
+    /** When this worker's latest turn started. Reset when the worker goes to sleep. */
     private volatile long turnBeganNs = ShardTurns.NEVER;
 
     Worker(ThreadFactory threads) {
@@ -278,7 +285,9 @@ final class ShardScheduler implements AutoCloseable {
       return hasRun;
     }
 
-    /** Shards that always have work must not keep the others from their sockets and timers. */
+    /**
+     * Polls once per quantum, so that busy shards do not starve other shards' sockets and timers.
+     */
     private void pollIfOverdue(long nowNs) {
       if (nowNs - polledNs < QUANTUM_NS) {
         return;

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShardSchedulerLincheckTest {
   private static final int INTERLEAVINGS = 1_500;
 
-  /** Has one shard's socket ready once, if it is told so. */
+  /** A fake poller that, on request, reports one shard's socket as ready once. */
   private static final class Poller implements ShardScheduler.Poller {
     private boolean isWoken;
     private ShardTurns readable;

@@ -58,7 +58,7 @@ final class PackWriter implements Packs {
   private long checks;
   private String trouble = "";
 
-  /** Completes when the upload of the last full pack starts. */
+  /** Back-pressure for writers: completes when the most recently filled pack starts uploading. */
   private CompletableFuture<Void> room = CompletableFuture.completedFuture(null);
 
   PackWriter(ShardStore store) {

@@ -52,8 +52,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plugs tiered storage and backup into the node. Provides partitions with the bucket and their
- * topics' settings, both of which any thread may read.
+ * Plugs tiered storage and backup into the node. Gives each partition access to the bucket and to
+ * its topic's settings. Any thread may read the bucket reference and the settings.
  */
 final class RemoteStorage implements NodeFeature, RemoteShard.Host {
 
@@ -76,7 +76,10 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
 
   private volatile RemoteShard.Settings settings;
 
-  /** The connections for the steps of restore points. Null until the coordinators exist. */
+  /**
+   * Connections to the other brokers, used to coordinate restore points and offset rewinds. Null
+   * until the coordinators exist.
+   */
   private @Nullable OtherBrokers others;
 
   /** Null until the coordinators exist. */

@@ -34,9 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Coordinates one revision of a link. Its state is only a cache: a successor starts from the
- * metadata image. Promotions run in a separate loop, so that a failover never waits for the source.
- * Confined to the home shard.
+ * Coordinates one revision of a mirror link's configuration. The coordinator's state is only a
+ * cache: the next coordinator starts from the metadata image. Promotions run in a separate loop, so
+ * that a failover never waits for the source cluster. Confined to the home shard.
  */
 final class LinkCoordinator {
   private static final Logger LOG = LoggerFactory.getLogger(LinkCoordinator.class);
@@ -144,9 +144,9 @@ final class LinkCoordinator {
   }
 
   /**
-   * Returns the topics that still have to be locked at the source. Locking happens only in
-   * STOPPING: before that the cutover could still be cancelled, and afterwards the operator may
-   * have removed the lock on purpose. A successor repeats the attempt.
+   * Returns the topics that still have to be locked in the source cluster. Topics are locked only
+   * in the state STOPPING. Before that state, the cutover could still be cancelled. After it, the
+   * operator may have removed the lock on purpose. A new coordinator attempts the lock again.
    */
   private List<MirrorTopic> awaitingLock() {
     long nowMs = local.nowMs();

@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 public final class ScheduledWrites {
   private ScheduledWrites() {}
 
-  /** For the console and the HTTP proxy, which produce with the broker's own rights. */
+  /**
+   * Adds the target topic's authorization check to a permit. The console and the HTTP proxy need
+   * this because they produce as the broker's principal.
+   */
   public static Permit checkedBy(Permit permit, Supplier<ClusterImage> image) {
     return new Permit() {
       @Override

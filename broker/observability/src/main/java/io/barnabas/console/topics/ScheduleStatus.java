@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The pending records of one partition of a schedule topic. Its leader tells them when a
- * DescribeProducers request has a tagged field.
+ * The pending records of one partition of a schedule topic. The leader returns this status when a
+ * DescribeProducers request asks for it in a tagged field.
  *
- * @param overdue due for more than a second
- * @param problem why delivery is held up; empty if it is not
- * @param next the first records from the requested time on, by due time
+ * @param overdue the number of records that have been due for more than a second
+ * @param problem why delivery is blocked; empty if it is not
+ * @param next the earliest records due at or after the requested time, sorted by due time
  */
 @Internal
 public record ScheduleStatus(
@@ -29,7 +29,10 @@ public record ScheduleStatus(
         Comparator.comparingLong(Entry::dueMs).thenComparingLong(Entry::offset);
   }
 
-  /** Which records to list: the first from a time on, or the one at an offset unless that is -1. */
+  /**
+   * Selects the record at {@code offset} if it is pending. Otherwise selects the earliest {@code
+   * count} records due at or after {@code fromMs}. Pass the offset -1 to select by time only.
+   */
   public record Query(long fromMs, int count, long offset) {
     private static final int BYTES = 20;
 

@@ -36,12 +36,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The transactional producer of one schedule partition. Each transaction has its own epoch
- * (KIP-890), and at most one batch for a partition. It has its own connections, so that a slow
- * target holds up no other. Confined to one shard.
+ * (KIP-890), and writes at most one batch per partition. Each producer has its own connections, so
+ * that a slow target does not delay other targets. Confined to one shard.
  */
 final class DeliveryProducer {
   /**
-   * Outlasts an election. An abort would show the records twice to consumers with read_uncommitted.
+   * How long requests are retried. Long enough for a leader election, because an abort would make
+   * read_uncommitted consumers see the records twice.
    */
   private static final int PATIENCE_MS = 10_000;
 
@@ -74,7 +75,10 @@ final class DeliveryProducer {
     return producerId >= 0;
   }
 
-  /** After a failure, only {@link #initialize} tells how the transaction has ended. */
+  /**
+   * Discards the producer id after a failure. The transaction's outcome is unknown until {@link
+   * #initialize} has run again.
+   */
   void reset() {
     producerId = -1;
   }
@@ -144,7 +148,10 @@ final class DeliveryProducer {
             });
   }
 
-  /** Completes if the batch is stored, or if it is refused for its records. */
+  /**
+   * Sends a batch. Completes normally if the batch is stored, or if it is rejected because of the
+   * records it contains.
+   */
   CompletionStage<PartitionProduceResponse> send(
       TopicImage topic, int partition, RecordBatchBuilder records) {
     TopicPartition name = new TopicPartition(topic.name(), partition);
@@ -152,7 +159,7 @@ final class DeliveryProducer {
         topic, partition, records, () -> brokers.leaderOf(name).orElse(context.config().nodeId()));
   }
 
-  /** Only to this broker, so that a deposed leader can't commit. */
+  /** Sends the receipt to this broker only, so that a former leader can't commit. */
   CompletionStage<Void> sendReceipt(TopicImage topic, int partition, RecordBatchBuilder receipt) {
     return send(topic, partition, receipt, context.config()::nodeId)
         .thenAccept(it -> require(it.errorCode(), topic.name(), it.errorMessage()));
@@ -221,8 +228,8 @@ final class DeliveryProducer {
   }
 
   /**
-   * A deleted topic has no next leader who would abort its open transaction. A newer epoch is not
-   * affected.
+   * Aborts any open transaction and closes the connections. If the topic was deleted, no new leader
+   * would abort the transaction. The abort does not affect a newer producer epoch.
    */
   void close(boolean isInTransaction) {
     Stages.runAfter(

@@ -37,20 +37,21 @@ final class DeliveryRound {
   private static final int MAX_BYTES = 512 << 10;
   private static final int READ_BYTES = 256 << 10;
 
-  /** A larger gap between two wanted offsets is not read. */
+  /** Read ahead only if the next wanted record is fewer than this many offsets away. */
   private static final int NEAR_OFFSETS = 2_000;
 
   private static final int MAX_HEADERS = 10_000;
 
-  /** Lengths, deltas and the source header, at most. */
+  /** An upper bound on a record's overhead: length fields, deltas and the source header. */
   private static final int RECORD_OVERHEAD_BYTES = 64;
 
   /**
-   * With the time from which lateness counts: the due time, or the append time if that is later.
+   * The delivered records. Each entry's time is the later of the due time and the append time, and
+   * is used to measure lateness.
    */
   final List<Entry> delivered = new ArrayList<>();
 
-  /** By offset, why the target refuses a record. */
+  /** The reason for each rejected record, by offset. */
   final Map<Long, String> refused = new LinkedHashMap<>();
 
   /** Offsets that the log has lost. */
@@ -155,8 +156,8 @@ final class DeliveryRound {
   }
 
   /**
-   * A record that may be too large for the target travels alone, so that its refusal affects no
-   * other.
+   * Adds a record to the round if it fits. A record that may be too large for the target is sent
+   * alone, so that its rejection does not affect other records.
    */
   private void take(RecordScanner record, long recordBytes, RecordBatch batch) {
     boolean isFirst = bytes == 0;
@@ -193,8 +194,8 @@ final class DeliveryRound {
   }
 
   /**
-   * Completes when the transaction has committed, or has been aborted because the target took
-   * nothing.
+   * Completes when the transaction has committed, or has been aborted because the target accepted
+   * no records.
    */
   CompletionStage<Void> deliver(DeliveryProducer producer, TopicImage source) {
     if (byPartition.isEmpty()) {
@@ -226,7 +227,10 @@ final class DeliveryRound {
     return batch;
   }
 
-  /** The other records of a refused batch stay due, and come first in the next round. */
+  /**
+   * Records the outcome of a batch. Valid records in a rejected batch stay due, and are sent first
+   * in the next round.
+   */
   private void settle(List<Due> records, PartitionProduceResponse result) {
     if (result.errorCode() == ErrorCode.NONE.code()) {
       records.forEach(

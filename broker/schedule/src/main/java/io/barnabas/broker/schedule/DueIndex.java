@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * The pending records of a partition, in twelve bytes each. They lie in offset order, in chunks
- * that know their earliest due time. A held record stays in the index, but is never due.
+ * Indexes the pending records of a partition, using twelve bytes per record. Entries are stored in
+ * offset order, in chunks that cache their earliest due time. A record with a {@link Hold} stays in
+ * the index, but is not returned as due.
  */
 final class DueIndex {
   static final long NEVER = Long.MAX_VALUE;
@@ -17,11 +18,11 @@ final class DueIndex {
 
   /** Why a record is held. */
   enum Hold {
-    /** An open transaction schedules, cancels, replaces or delivers it. */
+    /** An open transaction schedules, cancels, replaces or delivers the record. */
     TRANSACTION(1),
-    /** The target has refused it. */
+    /** The target topic has rejected the record. */
     REFUSED(2),
-    /** Its partition of the target is offline or under min ISR. */
+    /** The record's target partition is offline or under min ISR. */
     OUTAGE(4);
 
     private final int bit;
@@ -32,8 +33,8 @@ final class DueIndex {
   }
 
   /**
-   * In a backlog, records that are due within this time go in offset order, so that the log is read
-   * sequentially.
+   * In a backlog, records due within one window of this length are delivered in offset order, so
+   * that the log is read sequentially.
    */
   private static final long WINDOW_MS = 1_000;
 
@@ -42,7 +43,7 @@ final class DueIndex {
   private static final int ENTRY_BYTES = 12;
   private static final int CHUNK_BYTES = 96;
 
-  // An entry is its due time, shifted left, with four flags.
+  // An entry packs the due time into its high bits, and four flags into its low bits.
   private static final int FLAG_BITS = 4;
   private static final long HOLDS = 7;
   private static final long DELAY = 8;
@@ -147,7 +148,10 @@ final class DueIndex {
     return (entry & HOLDS) == 0 ? entry >> FLAG_BITS : NEVER;
   }
 
-  /** Offsets must ascend. A delay, unlike a fixed time, moves when the clock is set. */
+  /**
+   * Adds a record. Offsets must be added in ascending order. If {@code isDelay} is set, the due
+   * time is shifted when the clock jumps.
+   */
   void add(long offset, long dueMs, boolean isDelay, boolean isHeld) {
     if (chunks.isEmpty() || !chunks.getLast().takes(1, offset)) {
       chunks.add(new Chunk(offset));
@@ -175,7 +179,7 @@ final class DueIndex {
     return high;
   }
 
-  /** Also of a held record; {@link #NEVER} if the offset is not pending. */
+  /** Returns the due time, even of a held record, or {@link #NEVER} if it is not pending. */
   long dueMs(long offset) {
     int index = chunkOf(offset);
     int at = index < 0 ? -1 : chunks.get(index).find(offset);
@@ -214,7 +218,7 @@ final class DueIndex {
     return count;
   }
 
-  /** The refused records after an offset that nothing else holds, in offset order. */
+  /** Returns the records after {@code offset} whose only hold is REFUSED, in offset order. */
   List<Entry> refusedAfter(long offset, int limit) {
     List<Entry> found = new ArrayList<>();
     for (Chunk chunk : chunks.subList(Math.max(0, chunkOf(offset)), chunks.size())) {
@@ -249,7 +253,8 @@ final class DueIndex {
   }
 
   /**
-   * Merges into the chunk before, so that long delays among short ones do not keep a chunk each.
+   * Compacts a chunk, and merges it into the previous chunk if it fits. Otherwise each record with
+   * a long delay could keep a nearly empty chunk alive.
    */
   private void shrink(int index) {
     Chunk chunk = chunks.get(index);
@@ -290,8 +295,9 @@ final class DueIndex {
   }
 
   /**
-   * The next records to deliver. In any prefix, no record overtakes one that is both older and due
-   * no later.
+   * Returns the next records to deliver. A record comes after all records that have both a lower
+   * offset and the same or an earlier due time. The caller may therefore deliver any prefix of the
+   * list.
    */
   List<Entry> due(long nowMs, int limit) {
     List<Entry> found = new ArrayList<>();
@@ -313,7 +319,7 @@ final class DueIndex {
     return found;
   }
 
-  /** The first records from a time on, in no order. */
+  /** Returns the earliest {@code count} records due at or after {@code fromMs}, unsorted. */
   Collection<Entry> first(long fromMs, int count) {
     PriorityQueue<Entry> found = new PriorityQueue<>(Entry.ORDER.reversed());
     long beforeMs = count == 0 ? Long.MIN_VALUE : NEVER;

@@ -10,8 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what one record of a schedule topic asks for. Its fields describe the record that was read
- * last.
+ * Parses the scheduling headers of a record. The fields hold the result for the last record read.
  */
 final class HeaderReader {
   private static final byte[][] NAMES =
@@ -36,7 +35,7 @@ final class HeaderReader {
 
   Kind kind = Kind.DONE;
 
-  /** The delay or the time. */
+  /** The delay for DELAY, or the due time since the epoch for AT. */
   long ms;
 
   /** Valid until the next record. */
@@ -46,10 +45,15 @@ final class HeaderReader {
 
   private final @Nullable ByteBuffer[] values = new ByteBuffer[NAMES.length];
 
-  /** The text that {@link #ms} was read from. Most records repeat it. */
+  /**
+   * The header value last parsed into {@link #ms}. Cached because most records have the same value.
+   */
   private @Nullable ByteBuffer parsed;
 
-  /** Throws an {@link IllegalArgumentException} that names the remedy. */
+  /**
+   * Parses the record's headers. If they are invalid, throws an {@link IllegalArgumentException}
+   * that says how to fix them.
+   */
   void read(RecordScanner record) {
     record.lastHeaders(NAMES, values);
     Kind before = kind;

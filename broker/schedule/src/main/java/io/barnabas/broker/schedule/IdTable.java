@@ -6,9 +6,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Finds the latest offset of a record id by 88 bits of its hash. Entries are not removed one by
- * one: a table drops those that are no longer pending when it is rebuilt. There are many tables, so
- * that a rebuild is short.
+ * Maps a schedule id to the offset of its latest record, using 88 bits of the id's hash. Entries
+ * for records that are no longer pending stay until their hash table is rebuilt. The ids are spread
+ * over many tables to keep each rebuild short.
  */
 final class IdTable {
   private static final int TABLES = 256;
@@ -36,7 +36,10 @@ final class IdTable {
 
   private final DueIndex pending;
 
-  /** A slot is two longs: the high bits, and the tag with the offset plus one. */
+  /**
+   * Each slot is two longs. The first is the high half of the hash. The second packs {@link Id#tag}
+   * with the offset plus one, so that zero marks an empty slot.
+   */
   private final long[][] tables = new long[TABLES][];
 
   private final int[] counts = new int[TABLES];
@@ -49,13 +52,13 @@ final class IdTable {
     Arrays.fill(tables, EMPTY);
   }
 
-  /** -1, or an offset that may no longer be pending. */
+  /** Returns the id's latest offset, or -1 if unknown. The record may no longer be pending. */
   long offsetOf(Id id) {
     long[] table = tables[id.table()];
     return table.length == 0 ? -1 : offsetIn(table, slotOf(table, id.high(), id.tag()));
   }
 
-  /** Returns what {@link #offsetOf} gave before. */
+  /** Stores the id's offset, and returns its previous offset or -1. */
   long put(Id id, long offset) {
     if (counts[id.table()] + 1 > tables[id.table()].length / 2.0 * 0.85) {
       rebuild(id.table(), 2);
@@ -83,7 +86,7 @@ final class IdTable {
   private void rebuild(int index, int spareSlots) {
     long[] old = tables[index];
     int kept = 0;
-    // A look-up in the index is slow, and most rebuilds happen while nothing is delivered.
+    // Index look-ups are slow, so a growing table skips them unless ids outnumber pending records.
     boolean mayHaveStale = spareSlots == 0 || count > pending.size();
     for (int slot = 0; slot < old.length; slot += 2) {
       if (old[slot + 1] != 0 && (!mayHaveStale || pending.contains(offsetIn(old, slot)))) {

@@ -25,16 +25,16 @@ final class LogScan {
 
   final PendingRecords pending = new PendingRecords();
 
-  /** Its log is replaced by a move to another log directory. */
+  /** Do not cache the leader's log: a move to another log directory replaces the log. */
   private final PartitionLeader leader;
 
   private final TrustedClock clock;
   private final HeaderReader headers = new HeaderReader();
 
-  /** Earlier leaders have stamped the batches below it. */
+  /** Batches below this offset got their timestamps from earlier leaders. */
   private final long inheritedBelow;
 
-  /** This leader's clock has jumped since it stamped the batches below it. */
+  /** This leader's batches below this offset got their timestamps before the last clock jump. */
   private long misstampedBelow;
 
   private TrustedClock.Reading time;
@@ -58,7 +58,10 @@ final class LogScan {
     return position < inheritedBelow;
   }
 
-  /** The time by which records are due. If the clock has jumped, delays move with it first. */
+  /**
+   * Returns the current time, for comparison with due times. If the trusted clock has jumped, first
+   * shifts the due times of delayed records by the same amount.
+   */
   long nowMs() {
     TrustedClock.Reading now = clock.read();
     if (now.jumps() != time.jumps()) {
@@ -119,12 +122,12 @@ final class LogScan {
   }
 
   /**
-   * The latest time at which the batch may have been appended. Stamps that go backwards show a
-   * wrong clock.
+   * Returns the latest time at which the batch may have been appended. A timestamp lower than an
+   * earlier batch's indicates a wrong clock, and is raised.
    */
   private long stampOf(RecordBatch batch) {
     if (batch.baseOffset() < inheritedBelow) {
-      // A stamp in the future is wrong itself, and must not postpone the batches after it.
+      // A timestamp in the future is wrong, and must not postpone later batches.
       if (batch.maxTimestamp() <= time.nowMs()) {
         latestStampMs = Math.max(latestStampMs, batch.maxTimestamp());
       }
@@ -158,8 +161,9 @@ final class LogScan {
   }
 
   /**
-   * Only a broker without this feature stores such a record. It gets the longest delay, so that it
-   * is neither lost nor early.
+   * Schedules a record with missing or invalid headers, which only a broker without scheduling
+   * would have accepted. The record gets the maximum delay, so that it is neither lost nor
+   * delivered early.
    */
   private void keepUndated(
       long offset, long producer, long appendedMs, IllegalArgumentException why) {

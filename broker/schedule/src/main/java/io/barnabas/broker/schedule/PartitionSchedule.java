@@ -27,8 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers the records of one schedule partition, for as long as one leader leads it. Confined to
- * one shard.
+ * Delivers the records of one schedule partition while this broker leads it. Confined to one shard.
  */
 final class PartitionSchedule extends Subscription {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionSchedule.class);
@@ -36,7 +35,7 @@ final class PartitionSchedule extends Subscription {
   private static final int RECEIPT_BYTES_PER_RECORD = 32;
   private static final int MAX_RETRIED_RECORDS = 500;
 
-  /** Fewer in a row are part of every failover. */
+  /** Consecutive failures before a warning is logged. A few are normal during a failover. */
   private static final int FAILURES_UNTIL_WARNING = 10;
 
   /** Under a steady flow, records wait this long to share a transaction. */
@@ -171,9 +170,9 @@ final class PartitionSchedule extends Subscription {
   }
 
   /**
-   * The order matters. After the fencing, the log shows all earlier deliveries. And a cancellation
-   * that was acknowledged before a record's time is below the high watermark that is read after
-   * that time.
+   * Runs the next step of delivery. Earlier leaders must be fenced first, so that the log contains
+   * all their deliveries. Each round then takes the time before it reads the high watermark, so
+   * that it sees every cancellation acknowledged before that time.
    */
   private CompletionStage<Long> deliver() {
     if (!producer.isReady() && (mayBeInTransaction || pending.index.size() > 0)) {
@@ -218,7 +217,10 @@ final class PartitionSchedule extends Subscription {
             });
   }
 
-  /** When an outage changes, its records become due again before any later record is chosen. */
+  /**
+   * Returns the target. If its set of unavailable partitions has changed, first releases the
+   * records held for the outage, so that later records do not overtake them.
+   */
   private Target currentTarget() {
     Target target =
         owner.targetOf(
@@ -230,7 +232,9 @@ final class PartitionSchedule extends Subscription {
     return target;
   }
 
-  /** Goes round the refused records, so that those that are refused for good block no others. */
+  /**
+   * Picks rejected records round-robin, so that permanent rejections do not block other retries.
+   */
   private List<Entry> nextRetries(int limit) {
     List<Entry> next = pending.index.refusedAfter(lastRetriedOffset, limit);
     retryAtNs = nsAfter(RETRY_MS);
@@ -307,8 +311,8 @@ final class PartitionSchedule extends Subscription {
   }
 
   /**
-   * After an abort the rounds start small, so that a lasting failure does not write the same
-   * records again and again.
+   * Returns the back-off after a failure. After an abort, the round size restarts at one record, so
+   * that a persistent failure does not fill the target with aborted records.
    */
   private long onFailure(Throwable failure) {
     if (tasks.isClosed()) {
@@ -332,7 +336,8 @@ final class PartitionSchedule extends Subscription {
   }
 
   /**
-   * Deletes what was already done at the previous check, so that a mirror has had time to copy it.
+   * Deletes the log prefix that had no pending records at the previous check. Waiting one check
+   * gives mirrors time to copy that prefix.
    */
   private void cleanUp() {
     if (!leader.awaitsLostStart()

@@ -9,15 +9,15 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a schedule partition's log adds up to. Of two records with the same id, the one with the
- * higher offset counts. An open transaction holds back only the records that it schedules, cancels,
- * replaces or delivers.
+ * The pending records that result from replaying a schedule partition's log. If two records have
+ * the same id, the higher offset wins. An open transaction blocks only the records that it
+ * schedules, cancels, replaces or delivers.
  */
 final class PendingRecords {
   static final long NO_TRANSACTION = -1;
   private static final long NO_RECORD = -1;
 
-  /** An entry of a hash map with boxed contents. */
+  /** The estimated heap size of a hash map entry with a boxed key and value. */
   private static final int MAPPED_BYTES = 100;
 
   final DueIndex index = new DueIndex();
@@ -28,8 +28,10 @@ final class PendingRecords {
   private final Map<Long, Integer> locks = new HashMap<>();
 
   /**
-   * A transaction's latest word on an id: the offset at which it was written, and its record unless
-   * it cancels.
+   * A transaction's latest operation on an id.
+   *
+   * @param offset the offset of the operation
+   * @param record the offset of the scheduled record, or {@link #NO_RECORD} for a cancellation
    */
   private record Claim(long offset, long record) {}
 
@@ -37,7 +39,7 @@ final class PendingRecords {
     final LongStream.Builder scheduled = LongStream.builder();
     final Map<IdTable.Id, Claim> claims = new LinkedHashMap<>();
 
-    /** The committed records that end if it commits. */
+    /** The offsets of committed records that stop being pending if this transaction commits. */
     final List<Long> ended = new ArrayList<>();
 
     long scheduledCount;
@@ -135,13 +137,13 @@ final class PendingRecords {
     }
   }
 
-  /** Without the records that open transactions have scheduled. */
+  /** Counts the pending records, excluding those scheduled by open transactions. */
   long count() {
     return Math.max(
         0, index.size() - open.values().stream().mapToLong(it -> it.scheduledCount).sum());
   }
 
-  /** Frees what it can first. */
+  /** Drops stale ids, then returns the estimated heap usage. */
   long heapBytes() {
     ids.sweep();
     long bytes = index.heapBytes() + ids.heapBytes();

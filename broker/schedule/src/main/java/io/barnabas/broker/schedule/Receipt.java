@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.LongStream;
 
-/** The record by which a leader notes in the schedule partition which offsets it has delivered. */
+/** A record that lists delivered offsets. The leader writes it to the schedule partition. */
 final class Receipt {
   static final int MAX_OFFSETS = 10_000;
 

@@ -21,7 +21,7 @@ record Route(TopicPartition source, int sourcePartitions, String target, String 
         configs.getOrDefault(ScheduleSettings.PARTITIONER, "murmur2").strip());
   }
 
-  /** The same for every leader of the partition, so that a new one fences the old one. */
+  /** All leaders of the partition use this id, so that a new leader fences the previous leader. */
   String transactionalId() {
     return "__schedule-" + source;
   }
@@ -30,7 +30,10 @@ record Route(TopicPartition source, int sourcePartitions, String target, String 
     return !partitioner.equals("custom");
   }
 
-  /** With equal partition counts the producer's own choice stays, whatever its partitioner is. */
+  /**
+   * Chooses the target partition. If both topics have the same partition count, the record keeps
+   * the partition number that its producer chose.
+   */
   int targetPartition(@Nullable ByteBuffer key, long dueMs, int targetPartitions) {
     if (targetPartitions == sourcePartitions) {
       return source.partition();

@@ -20,7 +20,7 @@ record ScheduleContext(
     Function<Shard, Transport> transport,
     TrustedClock clock,
     StateMemory.Account memory) {
-  /** Delivery holds a few copies of a record in the heap. */
+  /** Returns the record size limit, needed because delivery keeps several copies on the heap. */
   long maxRecordBytes() {
     return shards.getFirst().budget().largestItem(ResourceBudget.Share.DECOMPRESSION);
   }

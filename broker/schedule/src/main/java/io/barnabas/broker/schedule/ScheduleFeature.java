@@ -43,7 +43,10 @@ public final class ScheduleFeature implements NodeFeature {
   private final BrokerConfig config;
   private final ClusterMember member;
 
-  /** Newer than the published image while replicas get their roles. */
+  /**
+   * The latest metadata image. It is ahead of the published image while leader and follower changes
+   * are being applied.
+   */
   private volatile ClusterImage image = ClusterImage.empty("");
 
   private volatile @Nullable BrokerServices services;
@@ -51,7 +54,7 @@ public final class ScheduleFeature implements NodeFeature {
   private final Set<String> topics = new HashSet<>();
   private boolean isRunning;
 
-  /** Schedule topics are metadata, so every broker has the feature. */
+  /** Creates the feature on every broker, because a schedule topic can be created at any time. */
   public static final class Factory implements NodeFeature.Factory {
     @Override
     public Optional<NodeFeature> create(
@@ -98,7 +101,10 @@ public final class ScheduleFeature implements NodeFeature {
     return !configs.getOrDefault(ScheduleSettings.TARGET, "").isBlank();
   }
 
-  /** A failover may make this broker the leader of the partitions that it follows. */
+  /**
+   * Estimates by what factor this broker's pending records would grow if it became the leader of
+   * the schedule partitions that it follows.
+   */
   private double failoverFactor() {
     List<PartitionImage> hosted =
         topics.stream()

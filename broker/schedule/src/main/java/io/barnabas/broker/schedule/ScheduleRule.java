@@ -23,7 +23,7 @@ final class ScheduleRule implements BatchRule {
   private boolean addsRecords;
 
   /**
-   * @param transactionalId of the request; empty for none
+   * @param transactionalId the produce request's transactional id, or empty if it has none
    */
   ScheduleRule(Route route, String transactionalId, ScheduleContext context) {
     this.route = route;
@@ -77,8 +77,8 @@ final class ScheduleRule implements BatchRule {
   }
 
   /**
-   * An id counts within its partition, so a cancellation from a client with another partitioner
-   * would miss silently.
+   * Requires the record to be in the partition that its key hashes to. Ids are tracked per
+   * partition, so a cancellation sent to another partition would silently have no effect.
    */
   private void requireHomePartition(@Nullable ByteBuffer key) {
     if (key == null) {

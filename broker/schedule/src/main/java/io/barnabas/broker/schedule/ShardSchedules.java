@@ -26,10 +26,12 @@ import java.util.function.Supplier;
 
 /** The schedule partitions that this broker leads on one shard. To be used on that shard. */
 final class ShardSchedules implements PartitionListener {
-  /** A round that takes longer waits for a broker, and lets the next one begin. */
+  /**
+   * After this time, a round is assumed to be waiting for a broker, and the next round may start.
+   */
   private static final long TURN_MS = 1_000;
 
-  /** The heap of a full round: its records, its batches and its requests. */
+  /** The heap used by a full delivery round for its records, batches and requests. */
   private static final int ROUND_BYTES = 4 << 20;
 
   private final RecentSamples latenessMs;
@@ -70,7 +72,10 @@ final class ShardSchedules implements PartitionListener {
     Optional.ofNullable(schedules.remove(name)).ifPresent(PartitionSchedule::close);
   }
 
-  /** A mirror's source delivers its records until the promotion. */
+  /**
+   * Starts delivery, or stops it if the topic is a read-only mirror. Until a mirror is promoted,
+   * the source cluster delivers the records.
+   */
   private void follow(TopicPartition name, PartitionLeader leader) {
     if (MirrorTopic.isReadOnly(context.image().get(), name.topic())) {
       stop(name);
@@ -91,7 +96,10 @@ final class ShardSchedules implements PartitionListener {
         name, _ -> Target.of(image, name, EffectiveConfig.ofTopic(context.config(), image, name)));
   }
 
-  /** Bounds the rounds that run at once, as when all partitions are due at midnight. */
+  /**
+   * Queues a delivery round. Concurrency is limited because all partitions may have records due at
+   * the same time.
+   */
   CompletionStage<Void> inTurn(Supplier<CompletionStage<Void>> round) {
     CompletableFuture<Void> result = new CompletableFuture<>();
     waiting.add(

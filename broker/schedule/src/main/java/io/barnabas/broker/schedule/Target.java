@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A target as one image shows it. A delivery that is bound to fail is not begun, because its open
- * transaction would hold up the readers of the target's healthy partitions.
+ * A target topic's state in one metadata image. Used to skip deliveries that would certainly fail,
+ * because their open transactions would block consumers of the target's healthy partitions.
  */
 record Target(ClusterImage image, String name, TopicConfig config, Outage outage) {
-  /** The target's partitions that are offline or under min ISR, and how many it has in all. */
+  /** The target's partitions that are offline or under min ISR, and its total partition count. */
   record Outage(Set<Integer> partitions, int partitionCount) {
     static final Outage NONE = new Outage(Set.of(), 0);
   }

@@ -3,15 +3,17 @@ package io.barnabas.broker.schedule;
 import io.barnabas.environment.Clock;
 
 /**
- * The wall clock without its forward jumps, which the monotonic clock reveals. A backward jump is
- * followed at once, since it makes nothing early. Thread-safe.
+ * A wall clock that ignores forward jumps, which it detects with the monotonic clock. Small forward
+ * jumps are accepted after ten minutes. Backward jumps are accepted at once, because they can't
+ * cause an early delivery. Thread-safe.
  */
 final class TrustedClock {
-  /** The two clocks differ by less than this through rounding alone. */
+  /** Differences up to this size between the wall and monotonic clocks count as rounding errors. */
   private static final long TOLERANCE_MS = 2;
 
   /**
-   * A time service corrects a clock by such small steps. They are believed once they have lasted.
+   * Forward jumps up to this size may be NTP corrections, and are accepted after {@link
+   * #PROBATION_MS}.
    */
   private static final long SMALL_JUMP_MS = 60_000;
 
@@ -45,7 +47,7 @@ final class TrustedClock {
     long beforeMs;
     long wallMs;
     long afterMs;
-    // A pause of this thread between the two clocks must not pass for a jump.
+    // Retry if the thread paused between the clock reads, which would look like a clock jump.
     do {
       beforeMs = monotonicMs();
       wallMs = clock.wallMs();
@@ -70,7 +72,7 @@ final class TrustedClock {
     return Math.floorDiv(clock.monotonicNs(), 1_000_000);
   }
 
-  /** Empty unless an operator has to decide which time is right. */
+  /** Describes a forward jump that is too large to accept automatically, or returns "". */
   String problem() {
     long aheadMs = read().aheadMs();
     return aheadMs <= SMALL_JUMP_MS

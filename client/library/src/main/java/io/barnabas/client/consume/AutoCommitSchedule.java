@@ -4,7 +4,7 @@ import io.barnabas.client.group.GroupConfig;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Says when positions are committed without being asked for. For one thread. */
+/** Decides when the consumer auto-commits its offsets. Not thread-safe. */
 final class AutoCommitSchedule {
   private final GroupConfig.AutoCommit config;
   private long lastNs = System.nanoTime();
@@ -17,7 +17,7 @@ final class AutoCommitSchedule {
     return config.enabled();
   }
 
-  /** Whether an interval is over; if so, the next one begins. */
+  /** Returns whether an auto-commit is due, and if so starts the next interval. */
   boolean tick() {
     boolean isDue =
         isEnabled()

@@ -11,8 +11,8 @@ public final class ScheduleSettings {
   public static final String PARTITIONER = "schedule.partitioner";
 
   /**
-   * The controller stores these with the topic, so that not even a broker without this feature
-   * deletes a pending record.
+   * Configs that the controller stores with every schedule topic. They keep even a broker without
+   * scheduling from deleting pending records.
    */
   public static final Map<String, String> FIXED =
       Map.of(
@@ -27,7 +27,7 @@ public final class ScheduleSettings {
 
   private ScheduleSettings() {}
 
-  /** From a topic's own configs; empty for an ordinary topic. */
+  /** Returns the target named in a topic's config overrides, or "" for an ordinary topic. */
   public static String targetIn(Map<String, String> configs) {
     return configs.getOrDefault(TARGET, "").strip();
   }

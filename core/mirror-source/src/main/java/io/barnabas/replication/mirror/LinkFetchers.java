@@ -277,8 +277,8 @@ final class LinkFetchers {
   }
 
   /**
-   * Ignores a routing problem if the partition has a working fetcher, because the metadata may be
-   * stale.
+   * Records a routing problem, unless the partition already has a fetcher. In that case the
+   * metadata may be stale.
    */
   private void unrouted(PartitionMirror partition, String why) {
     if (Objects.requireNonNull(places.get(partition)).fetcher == null) {

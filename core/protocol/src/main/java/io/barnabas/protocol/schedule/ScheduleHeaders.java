@@ -27,7 +27,10 @@ public final class ScheduleHeaders {
 
   public static final Duration MAX_DELAY = Duration.ofDays(366);
 
-  /** As milliseconds this is in 2001. Epoch seconds and dates such as 202701310900 are below it. */
+  /**
+   * The lowest accepted timestamp, in 2001. It catches epoch seconds and dates such as
+   * 202701310900, which are smaller numbers.
+   */
   private static final long MIN_EPOCH_MS = 1_000_000_000_000L;
 
   private static final int MAX_CHARS = 100;
@@ -103,7 +106,7 @@ public final class ScheduleHeaders {
     }
   }
 
-  /** Refuses a time that is too far ahead, as one in microseconds is. */
+  /** Rejects a time too far in the future, such as a timestamp given in microseconds. */
   public static void requireWithinLimit(long timeMs, long nowMs) {
     if (timeMs > nowMs + MAX_DELAY.toMillis()) {
       throw invalid(

@@ -54,8 +54,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The HTTP proxy authenticates users like the broker's SASL listener, and the registry like its
- * mutual TLS listener. Clients of the plaintext listener are super users.
+ * The HTTP proxy authenticates users as the broker's SASL listener does. The schema registry
+ * authenticates them as the mutual TLS listener does. Clients of the plaintext listener are super
+ * users.
  */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

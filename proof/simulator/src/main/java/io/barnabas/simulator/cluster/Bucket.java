@@ -227,7 +227,7 @@ final class Bucket {
   }
 
   private boolean isIdle(Patience patience) {
-    // With backup, count only writes, because it keeps scanning for lost objects.
+    // With backup, count only writes, because the backup's scan for lost objects never stops.
     ToLongFunction<BucketWitness> count =
         tiering.has(Option.BACKUP) ? BucketWitness::writes : BucketWitness::requests;
     long before = tiered().mapToLong(count).sum();

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What the producers of a schedule topic were promised. A record's value is its number. */
+/**
+ * Tracks the expected outcome of each scheduled record. A record's value is a number that
+ * identifies it.
+ */
 public final class ScheduleLedger {
   public static final String SOURCE = "later";
   public static final String TARGET = "now";
@@ -70,7 +73,7 @@ public final class ScheduleLedger {
   }
 
   boolean isBeforeDue(Item item, long nowMs) {
-    // The broker's clock tells jumps from rounding only beyond a few milliseconds.
+    // The broker can't distinguish a clock jump of a few milliseconds from a rounding error.
     long marginMs = sites.stream().anyMatch(it -> it.mix().hasClockJumps()) ? 5 : 0;
     return nowMs + marginMs < item.earliestMs
         && sites.stream()
@@ -86,8 +89,8 @@ public final class ScheduleLedger {
   }
 
   /**
-   * Throws for what must never be; returns what is still missing from the target's committed
-   * partitions.
+   * Checks the target's committed records, and throws if a delivery guarantee is violated. Returns
+   * a description of any missing delivery.
    */
   public Optional<String> audit(List<StoredLog> target) {
     Set<Integer> seen = new HashSet<>();
@@ -129,9 +132,7 @@ public final class ScheduleLedger {
             () -> "lacks a scheduled record");
   }
 
-  /**
-   * The records that a cluster must have delivered in the end, if it is restored from this point.
-   */
+  /** Returns the records that a cluster restored from this point must eventually deliver. */
   static Set<Integer> keptIn(SavedState state) {
     return state.logs().entrySet().stream()
         .filter(it -> it.getKey().matches("(%s|%s)-\\d".formatted(SOURCE, TARGET)))

@@ -49,7 +49,7 @@ public final class ScheduleWorkload implements ClusterWorkload {
   private int producers = 2;
   private boolean isFinished;
 
-  /** One batch. It is sent once, so that each attempt has records of its own. */
+  /** A batch that is never retried, so that each record belongs to exactly one produce attempt. */
   private record Batch(
       int partition, RecordBatchBuilder records, List<Item> added, List<Item> ended) {}
 
@@ -60,7 +60,10 @@ public final class ScheduleWorkload implements ClusterWorkload {
     chance = clients.newChance();
   }
 
-  /** Either one partition feeds three, or two feed two. */
+  /**
+   * Returns the target and the schedule topic. With {@code spreads}, the target has three
+   * partitions and the schedule topic has one. Otherwise both have two.
+   */
   public static List<CreateTopicsRequest.CreatableTopic> topics(Mix mix, boolean spreads) {
     return List.of(
         mix.topic(ScheduleLedger.TARGET, spreads ? 3 : 2, "cleanup.policy", "delete"),
@@ -168,7 +171,7 @@ public final class ScheduleWorkload implements ClusterWorkload {
         });
   }
 
-  /** Gives the base offset, or -1 after any failure. */
+  /** Produces the batch, and passes its base offset to {@code then}, or -1 after any failure. */
   private void produce(
       ClusterClients.Connections connections, Batch batch, @Nullable String id, LongConsumer then) {
     var data =

@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Adds a schedule topic to a run, and moves it to the second cluster by a cutover if there is one.
+ * Adds a schedule topic to a simulation run. If the run has a second cluster, cuts the topic over
+ * to that cluster.
  */
 final class Schedules {
   private static final List<String> TOPICS = List.of(ScheduleLedger.SOURCE, ScheduleLedger.TARGET);
@@ -25,7 +26,7 @@ final class Schedules {
     this.scene = scene;
     home = clusters.getFirst();
     ledger = new ScheduleLedger(clusters.stream().map(SiteClient::site).toList());
-    // Its leaders delete what they have delivered.
+    // Expect deletions: the schedule topic's leaders delete delivered records.
     IntStream.range(0, 2)
         .forEach(
             it ->
@@ -77,7 +78,7 @@ final class Schedules {
     workload.finish(scene.patience());
   }
 
-  /** Once the schedule partitions are empty, nothing can be delivered any more. */
+  /** Stops the producers, and waits for empty schedule partitions before the final checks. */
   void finish() {
     stopProducers();
     for (Partition it : partitionsOf(ScheduleLedger.SOURCE)) {

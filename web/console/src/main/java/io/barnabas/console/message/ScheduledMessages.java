@@ -36,7 +36,7 @@ final class ScheduledMessages {
   record Row(long dueMs, Message message) {}
 
   /**
-   * @param total how many rows the pages offer so far
+   * @param total the number of rows known to be available for paging
    */
   record Page(
       long pending,
@@ -131,7 +131,8 @@ final class ScheduledMessages {
   }
 
   /**
-   * Refuses a record that is no longer pending, so that nobody takes a delivered one for cancelled.
+   * Cancels a pending record. Fails if the record is no longer pending, so that the user does not
+   * mistake a delivered record for a cancelled record.
    */
   static void cancel(Cluster cluster, Request request) {
     TopicPartition partition =
