@@ -180,7 +180,7 @@ class SpringTest {
           .extracting(ConsumerRecord::value)
           .containsExactly("new");
     }
-    assertThatThrownBy(() -> bean.kafkaPorts(1)).hasMessageContaining("runs already");
+    assertThatThrownBy(() -> bean.kafkaPorts(1)).hasMessageContaining("already running");
   }
 
   @Nested

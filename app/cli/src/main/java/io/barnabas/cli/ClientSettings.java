@@ -7,10 +7,13 @@ import io.barnabas.environment.Internal;
 import io.barnabas.environment.text.UserProperties;
 import io.barnabas.environment.text.UserText;
 import io.barnabas.environment.text.UserTextException;
+import io.barnabas.protocol.NearestName;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Settings from a file and from {@code name=value} options. */
@@ -58,6 +61,20 @@ public final class ClientSettings {
     }
     settings.putAll(parse(options));
     return settings;
+  }
+
+  /** Warns of each name that resembles a known one. Other names may be meant for a plugin. */
+  @Internal
+  public static void warnOfMisspelt(Set<String> names, List<String> known, PrintStream err) {
+    for (String name : names) {
+      if (known.stream().noneMatch(it -> name.equals(it) || name.startsWith(it + "."))) {
+        NearestName.among(known, name)
+            .ifPresent(
+                it ->
+                    err.println(
+                        "WARNING: the property " + name + " is ignored; did you mean " + it + "?"));
+      }
+    }
   }
 
   /**

@@ -184,7 +184,7 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
     try {
       readFrames();
     } catch (InvalidFrameException e) {
-      end(new IOException("This is no Kafka listener, or it needs TLS", e));
+      end(new IOException("This is not a Kafka listener, or it needs TLS", e));
     }
   }
 

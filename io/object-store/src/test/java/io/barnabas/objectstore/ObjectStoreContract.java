@@ -60,8 +60,8 @@ abstract class ObjectStoreContract extends StoreFixture {
   void anObjectOfTheWrongSizeIsCorrupt() {
     await(store.put("five", bytes("12345")));
     assertFails(store.get("five", 4), Reason.CORRUPT, "five");
-    assertFails(store.getRange("five", 3, 3), Reason.CORRUPT, "ends before");
-    assertFails(store.getRange("five", 9, 1), Reason.CORRUPT, "ends before");
+    assertFails(store.getRange("five", 3, 3), Reason.CORRUPT, "shorter than the requested range");
+    assertFails(store.getRange("five", 9, 1), Reason.CORRUPT, "shorter than the requested range");
     assertThat(await(store.getRange("five", 0, 5))).isEqualTo(bytes("12345"));
     byte[] into = new byte[3];
     assertThat(await(store.getRange("five", 1, 2, into))).isEqualTo(bytes("23"));

@@ -155,7 +155,7 @@ class ScriptedS3Test extends StoreFixture {
           it.getResponseBody().flush();
           throw new IOException("closes the connection");
         };
-    assertFails(open(settings).get("a", 9), Reason.UNAVAILABLE, "broke off");
+    assertFails(open(settings).get("a", 9), Reason.UNAVAILABLE, "was interrupted");
   }
 
   @Test

@@ -210,7 +210,7 @@ class JsonSchemaTest {
       'maxLength':4              | 'maxLength':5              | maxLength of 4 is stricter
       'minimum':1                | 'type':'integer','exclusiveMinimum':0 |
       'multipleOf':2             | 'multipleOf':4             |
-      'pattern':'a'              | 'pattern':'ab'             | has not the same
+      'pattern':'a'              | 'pattern':'ab'             | does not have the same
       'title':'new','default':1  | 'description':'old'        |
       'items':{'type':'number'}  | 'items':[{'type':'integer'}],'additionalItems':false |
       'uniqueItems':true         | 'type':'array'             | uniqueItems

@@ -13,6 +13,7 @@ import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigChange;
 import io.barnabas.client.admin.QuotaAdmin;
 import io.barnabas.client.admin.ScramAdmin;
+import io.barnabas.metadata.config.ConfigTable;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -78,6 +79,7 @@ public final class ConfigsCommand implements Callable<Integer> {
         List<ConfigChange> changes = edits.changes();
         new ConfigAdmin(cluster).alter(entity.resource(), changes);
         printDone(entity);
+        warnOfUnknownDeletions(entity, changes);
       }
       return 0;
     } catch (ClientException e) {
@@ -111,6 +113,31 @@ public final class ConfigsCommand implements Callable<Integer> {
       quotas.alter(chosen, changes);
     }
     printDone(first);
+  }
+
+  /** Deleting an unknown config succeeds, which would hide a typing error. */
+  private void warnOfUnknownDeletions(Entity entity, List<ConfigChange> changes) {
+    for (ConfigChange change : changes) {
+      String name = change.name();
+      if (change.operation() != ConfigChange.Operation.DELETE) {
+        continue;
+      }
+      if (name.contains("=")) {
+        console
+            .err()
+            .println(
+                "WARNING: "
+                    + name.substring(0, name.indexOf('='))
+                    + " was not deleted: --delete-config takes names without values.");
+      } else if (entity.type() == EntityType.TOPICS && ConfigTable.TOPIC.find(name) == null) {
+        console
+            .err()
+            .println(
+                "WARNING: "
+                    + name
+                    + " is not a known topic config. --describe lists the configs that are still set.");
+      }
+    }
   }
 
   private void printDone(Entity entity) {

@@ -113,7 +113,7 @@ public final class ConsoleConsumerCommand implements Callable<Integer> {
   public Integer call() {
     source.check();
     ClientProperties properties = properties();
-    MessageFormatter formatter = format.formatter(console.out());
+    MessageFormatter formatter = format.formatter(console.out(), console.err());
     try (OrderlyEnd end = new OrderlyEnd();
         Cluster cluster = Cluster.of(properties, "console-consumer")) {
       ClientProperties complete = GroupSettings.complete(properties, source);

@@ -1,8 +1,10 @@
 package io.barnabas.cli.consumer;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Says what of a record is printed, and how, with the names and defaults of Kafka's formatter. */
 record FormatConfig(
@@ -32,6 +34,20 @@ record FormatConfig(
 
   /** How the parts become text. */
   record Decoders(TextDecoder key, TextDecoder value, TextDecoder headers) {}
+
+  static List<String> propertyNames() {
+    return Stream.concat(
+            Stream.of(Field.values()).map(it -> it.property),
+            Stream.of(
+                "key.separator",
+                "line.separator",
+                "headers.separator",
+                "null.literal",
+                "key.deserializer",
+                "value.deserializer",
+                "headers.deserializer"))
+        .toList();
+  }
 
   static FormatConfig from(Map<String, String> properties) {
     return new FormatConfig(

@@ -50,10 +50,11 @@ final class FormatOptions {
       description = "The same for values.")
   private @Nullable String valueDeserializer;
 
-  MessageFormatter formatter(PrintStream out) {
+  MessageFormatter formatter(PrintStream out, PrintStream err) {
     Map<String, String> chosen = ClientSettings.untrimmed(file, properties);
     ClientSettings.putIfGiven(chosen, "key.deserializer", keyDeserializer);
     ClientSettings.putIfGiven(chosen, "value.deserializer", valueDeserializer);
+    ClientSettings.warnOfMisspelt(chosen.keySet(), FormatConfig.propertyNames(), err);
     return MessageFormatter.of(formatter, FormatConfig.from(chosen), out);
   }
 }

@@ -4,6 +4,7 @@ import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
 import io.barnabas.client.ClientException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -84,7 +85,14 @@ public final class DumpLogCommand implements Callable<Integer> {
 
   private void printText(Path path) throws IOException {
     if (!new TextFileDump(console.out()).print(path)) {
-      console.err().println("Ignoring unknown file " + path);
+      console
+          .err()
+          .println(
+              "Ignoring unknown file "
+                  + path
+                  + (Files.isDirectory(path)
+                      ? ": it is a directory. Give --files the .log files in it"
+                      : ""));
     }
   }
 

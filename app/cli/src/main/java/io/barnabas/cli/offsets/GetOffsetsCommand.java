@@ -71,7 +71,7 @@ public final class GetOffsetsCommand implements Callable<Integer> {
               .collect(Collectors.toMap(Function.identity(), _ -> spec));
       if (specs.isEmpty()) {
         throw new ClientException(
-            "Could not match any topic-partitions with the specified filters");
+            "Could not match any topic-partitions with the specified filters. Check the topic name; --topic-partitions takes TOPIC:PARTITION");
       }
       return print(new OffsetLookup(cluster).findEach(specs, false));
     }

@@ -103,8 +103,9 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
       throw new NeedsKafkaException(
           reader + " can't be loaded without Kafka's classes", "ConsoleProducer");
     }
-    ReaderConfig reading =
-        ReaderConfig.from(ClientSettings.untrimmed(readerFile, readerProperties));
+    Map<String, String> given = ClientSettings.untrimmed(readerFile, readerProperties);
+    ClientSettings.warnOfMisspelt(given.keySet(), ReaderConfig.PROPERTY_NAMES, console.err());
+    ReaderConfig reading = ReaderConfig.from(given);
     ClientProperties properties =
         sending.properties().overriddenBy(Map.of("bootstrap.servers", bootstrapServer));
     try (Cluster cluster = Cluster.of(properties, "console-producer");

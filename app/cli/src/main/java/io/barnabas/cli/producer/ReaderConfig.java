@@ -1,6 +1,7 @@
 package io.barnabas.cli.producer;
 
 import io.barnabas.cli.UsageException;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,16 @@ record ReaderConfig(
     boolean ignoreErrors,
     Separators separators,
     @Nullable String nullMarker) {
+  static final List<String> PROPERTY_NAMES =
+      List.of(
+          "parse.key",
+          "parse.headers",
+          "ignore.error",
+          "key.separator",
+          "headers.delimiter",
+          "headers.separator",
+          "headers.key.separator",
+          "null.marker");
 
   /** What stands between the parts, and between and in the headers. */
   record Separators(String key, String headersEnd, String headers, String headerKey) {}

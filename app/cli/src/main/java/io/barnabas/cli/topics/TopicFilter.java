@@ -22,7 +22,11 @@ public record TopicFilter(Pattern pattern) implements Predicate<String> {
       return new TopicFilter(Pattern.compile(regex));
     } catch (PatternSyntaxException e) {
       throw new UsageException(
-          "'" + expression + "' is not a regular expression: " + e.getDescription());
+          "'"
+              + expression
+              + "' is not a regular expression: "
+              + e.getDescription()
+              + (regex.contains("*") ? ". Write .* to match any text" : ""));
     }
   }
 

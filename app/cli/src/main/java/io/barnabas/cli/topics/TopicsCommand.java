@@ -12,6 +12,7 @@ import io.barnabas.client.admin.ReassignmentAdmin;
 import io.barnabas.client.admin.TopicAdmin;
 import io.barnabas.client.admin.TopicDescriber;
 import io.barnabas.client.metadata.TopicView;
+import io.barnabas.metadata.topic.ScheduleSettings;
 import io.barnabas.protocol.ErrorCode;
 import java.util.List;
 import java.util.Objects;
@@ -84,10 +85,28 @@ public final class TopicsCommand implements Callable<Integer> {
     try {
       new TopicAdmin(cluster).create(newTopic(topic));
       console.out().println("Created topic " + topic + ".");
+      warnOfMissingTarget(cluster);
     } catch (ServerErrorException e) {
       if (e.code() != ErrorCode.TOPIC_ALREADY_EXISTS || !options.ifNotExists) {
         throw e;
       }
+    }
+  }
+
+  /** The target may be created later, so a missing one is not an error. */
+  private void warnOfMissingTarget(Cluster cluster) {
+    String target = ScheduleSettings.targetIn(options.configs());
+    if (target.isEmpty()) {
+      return;
+    }
+    TopicView view = cluster.describeTopics(List.of(target), false).topic(target);
+    if (view == null || view.error() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
+      console
+          .err()
+          .println(
+              "WARNING: the target topic "
+                  + target
+                  + " does not exist. Records stay pending until you create it.");
     }
   }
 

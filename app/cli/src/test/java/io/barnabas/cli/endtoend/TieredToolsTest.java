@@ -80,7 +80,7 @@ class TieredToolsTest {
 
   @Test
   void verifyNamesEachKindOfDamageInABucket() throws IOException {
-    assertThat(verifyBucket().out()).contains("has no owner", "nothing of the topic t");
+    assertThat(verifyBucket().out()).contains("has no owner", "no data for the topic t");
     try (TestBroker broker = start()) {
       fill(broker);
       assertThat(verifyBucket().out())
@@ -218,7 +218,7 @@ class TieredToolsTest {
         .contains("is readable", "newest complete restore point", "Problems left: 0");
     Path pack = find(bucket, "/packs/0");
     flipLastByte(pack);
-    assertThat(verifyBackup("A")).contains("t-0 can't be restored whole", "Problems left: 1");
+    assertThat(verifyBackup("A")).contains("t-0 can't be fully restored", "Problems left: 1");
     flipLastByte(pack);
     assertThat(verifyBackup("Q")).contains("remote.backup.key is not the key", "Problems left: 1");
     List<Path> copies;

@@ -332,7 +332,7 @@ class DamagedBucketTest {
     node.bucket.corrupt(local);
     node.awaitMerge();
     assertThat(node.bucket.content(local)).contains(healed);
-    assertThat(node.troubles()).singleElement().asString().contains(key, "remote only");
+    assertThat(node.troubles()).singleElement().asString().contains(key, "only in the bucket");
 
     node.await(node.store().put(key, whole));
     node.awaitBackup();
@@ -347,8 +347,11 @@ class DamagedBucketTest {
     node.awaitBackup();
     node.bucket.remove(key("log"));
     node.awaitBackup();
-    assertThat(node.troubles()).singleElement().asString().contains("offsets 0 to", "remote only");
-    assertThat(node.problems()).singleElement().asString().contains("t-0 can't be restored whole");
+    assertThat(node.troubles())
+        .singleElement()
+        .asString()
+        .contains("offsets 0 to", "only in the bucket");
+    assertThat(node.problems()).singleElement().asString().contains("t-0 can't be fully restored");
 
     node.deleteRecords("t", 4);
     node.awaitBackup();

@@ -155,7 +155,7 @@ class ReplicatedBackupTest {
   @ParameterizedTest
   @CsvSource({
     "remote.backup.enable,false,lacks remote.backup.enable",
-    "remote.backup.key,QQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQ,another remote.backup.key"
+    "remote.backup.key,QQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQQ,remote.backup.key or remote.backup.retention.ms differs"
   })
   void aBrokerWithOtherSettingsIsNamedBeforeItLeads(String name, String value, String trouble) {
     ReplicatedTopic topic = withGrace(0);

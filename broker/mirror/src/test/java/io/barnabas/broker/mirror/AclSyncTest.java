@@ -63,7 +63,7 @@ class AclSyncTest {
     both.settle();
 
     assertAcls("ALLOW User:a READ TOPIC *");
-    both.assertListed("acl ALLOW User:a from * READ on TOPIC *: it is copied whole");
+    both.assertListed("acl ALLOW User:a from * READ on TOPIC *: it is copied as a wildcard");
   }
 
   @Test
@@ -82,7 +82,7 @@ class AclSyncTest {
     both.link(".*", ON);
     assertAcls(
         "ALLOW User:a READ TOPIC pay", "ALLOW User:b READ TOPIC pay", "ALLOW User:a READ GROUP g");
-    both.assertListed("acl ALLOW User:a from * WRITE on TRANSACTIONAL_ID *: it would reach");
+    both.assertListed("acl ALLOW User:a from * WRITE on TRANSACTIONAL_ID *: it would also cover");
 
     both.revoke(patterns);
     both.settle();
@@ -100,7 +100,7 @@ class AclSyncTest {
     both.settle();
 
     assertAcls(own);
-    both.assertListed("acl ALLOW User:b from * READ on TOPIC pay: the source lacks it");
+    both.assertListed("acl ALLOW User:b from * READ on TOPIC pay: the source does not have it");
     assertThat(MirrorLink.all(both.image()).getFirst().copiedAcls()).isEmpty();
   }
 
@@ -127,7 +127,7 @@ class AclSyncTest {
     both.settle();
 
     assertAcls("DENY Mirror:nobody ALL TOPIC pay");
-    both.assertListed("acl Group:interns", "acl ALLOW User:* from * READ on TOPIC pay: a denial");
+    both.assertListed("acl Group:interns", "acl ALLOW User:* from * READ on TOPIC pay: a DENY ACL");
   }
 
   @Test
@@ -142,7 +142,7 @@ class AclSyncTest {
 
     both.command(new MirrorCommand.Alter(Map.of(), List.of(LinkSettings.ACLS_ENABLE)));
     both.settle();
-    both.assertListed("acls: those copied earlier stay");
+    both.assertListed("acls: ACLs copied earlier remain");
     assertThat(both.image().topics().find("secret")).isNotNull();
   }
 

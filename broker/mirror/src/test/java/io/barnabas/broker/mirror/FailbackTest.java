@@ -291,7 +291,7 @@ class FailbackTest {
             .memberId("m")
             .subscribedTopicNames(List.of("t"));
     shares.ask(1, member);
-    assertRefused(topic, 1, "the group s reads it here");
+    assertRefused(topic, 1, "the group s consumes it in this cluster");
     assertThat(committed(topic, 1, "a")).isEqualTo(9);
 
     shares.ask(1, member.memberEpoch(-1));
@@ -328,7 +328,7 @@ class FailbackTest {
     assertThat(topic.setAside(STANDBY)).isEqualTo(numbered("same", 5));
     assertThat(committed(topic, STANDBY, "g")).isZero();
     assertThatThrownBy(() -> topic.command(1, new MirrorCommand.Recover(List.of("t"))))
-        .hasMessageContaining("no mirror topic of link");
+        .hasMessageContaining("not a mirror topic of link");
   }
 
   @Test

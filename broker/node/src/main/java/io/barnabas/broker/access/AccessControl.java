@@ -92,7 +92,8 @@ public final class AccessControl {
   public void requireAuthorizer() {
     if (authorizer.isEmpty()) {
       throw new RefusedException(
-          ErrorCode.SECURITY_DISABLED, "No Authorizer is configured on the broker");
+          ErrorCode.SECURITY_DISABLED,
+          "No Authorizer is configured on the broker. Set authorizer.class.name, or run barnabas secure");
     }
   }
 

@@ -34,7 +34,7 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
               refusal(
                   ErrorCode.MISMATCHED_ENDPOINT_TYPE,
                   "The request was sent to an endpoint of type BROKER, but it wants an endpoint of"
-                      + " type CONTROLLER");
+                      + " type CONTROLLER. Use --bootstrap-server with this address, or give the address of a controller listener");
           default ->
               refusal(
                   ErrorCode.UNSUPPORTED_ENDPOINT_TYPE,

@@ -113,7 +113,7 @@ codec of the state | NONE | GZIP | share.coordinator.state.topic.compression.cod
   @CsvSource({"group.share.assignors, simple", "group.streams.assignors, sticky"})
   void anAssignorThatThereIsNotStopsTheStart(String name, String only) {
     assertThat(new SimulatedBroker(1).set(name, only + ",com.example.Mine").failedStart())
-        .hasMessageContainingAll(name, "there is only " + only);
+        .hasMessageContainingAll(name, "the only supported assignor is " + only);
   }
 
   @Test

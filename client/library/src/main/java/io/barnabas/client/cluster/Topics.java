@@ -150,7 +150,7 @@ public final class Topics {
     if (view == null) {
       throw ServerErrorException.of(
           ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(),
-          "there is no topic '" + name + "', and the broker creates none");
+          "there is no topic '" + name + "'; check its name, or create it");
     }
     return view;
   }

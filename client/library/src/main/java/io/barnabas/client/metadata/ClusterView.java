@@ -59,7 +59,7 @@ public record ClusterView(
   public TopicView existing(String name) {
     TopicView topic = topics.get(name);
     if (topic == null || topic.error() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
-      throw new ClientException("there is no topic '" + name + "', and the broker creates none");
+      throw new ClientException("there is no topic '" + name + "'; check its name, or create it");
     }
     if (topic.error() != ErrorCode.NONE) {
       short code = topic.error().code();

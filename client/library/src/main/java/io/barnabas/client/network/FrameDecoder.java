@@ -52,7 +52,7 @@ final class FrameDecoder {
       throw new IOException("This is a TLS listener: set security.protocol=SSL or SASL_SSL");
     }
     if (size == HTTP) {
-      throw new IOException("This is no Kafka listener, but an HTTP server. Check the port");
+      throw new IOException("This is not a Kafka listener, but an HTTP server. Check the port");
     }
     if (size <= 0 || size > MAX_FRAME_BYTES) {
       throw new IOException(

@@ -191,6 +191,6 @@ class ConsumerTest {
           return metadata;
         });
     assertThatThrownBy(() -> consumer.partitionsOf("t"))
-        .hasMessage("there is no topic 't', and the broker creates none");
+        .hasMessage("there is no topic 't'; check its name, or create it");
   }
 }

@@ -110,7 +110,7 @@ class BrokerConnectionTest {
 
   @Test
   void a_peer_that_speaks_http_is_recognised_as_no_broker() throws IOException {
-    assertThatOpeningFails("HTTP/1.1 400 Bad Request\r\n\r\n", "This is no Kafka listener");
+    assertThatOpeningFails("HTTP/1.1 400 Bad Request\r\n\r\n", "This is not a Kafka listener");
   }
 
   @Test

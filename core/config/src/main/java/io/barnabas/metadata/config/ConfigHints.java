@@ -16,6 +16,8 @@ final class ConfigHints {
   private static final Pattern QUANTITY =
       Pattern.compile("(-?\\d{1,15}(?:\\.\\d{1,6})?) ?([a-zA-Z]*)");
 
+  private static final Pattern SECOND_CONFIG = Pattern.compile("[ ,;][a-z.]++=");
+
   /** A unit as a multiple of its base, which is ms or bytes. */
   private record Unit(String base, long size) {
     static Optional<Unit> of(String word) {
@@ -97,8 +99,11 @@ final class ConfigHints {
                         .orElse(""));
   }
 
-  /** The remedy for a value with a unit, such as 7d; empty for any other value. */
+  /** The remedy for a value with a unit, such as 7d, or with a second config in it; else empty. */
   static String forValue(String name, String value) {
+    if (SECOND_CONFIG.matcher(value).find()) {
+      return ". The value seems to include another config: separate configs with commas in --add-config, repeat --config, or use one line each in a file";
+    }
     return Unit.ofName(name)
         .filter(_ -> value.strip().matches(".*[a-zA-Z]"))
         .flatMap(it -> it.convert(value, it))

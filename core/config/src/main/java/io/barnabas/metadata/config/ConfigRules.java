@@ -217,6 +217,9 @@ public final class ConfigRules {
   }
 
   private static String topicHint(String name, String value) {
+    if (name.matches("schedule\\.(topic|to|destination|target\\.topic)")) {
+      return " (did you mean schedule.target?)";
+    }
     return name.matches("(default\\.)?replication.factor|(num\\.)?partitions")
         ? " (that is no config; kafka-topics.sh has the options --partitions and --replication-factor)"
         : hint(ConfigTable.TOPIC, name, value);

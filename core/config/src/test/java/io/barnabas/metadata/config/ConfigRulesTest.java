@@ -58,7 +58,8 @@ class ConfigRulesTest {
   void whatIsReadOnlyCantBeSetAtRunTime() {
     assertThatThrownBy(() -> checkBroker(Map.of("log.dirs", "/x"), false))
         .isInstanceOf(InvalidConfigException.class)
-        .hasMessage("Cannot update these configs dynamically: [log.dirs]");
+        .hasMessage(
+            "Cannot update these configs dynamically: [log.dirs]. Change the broker's properties file and restart the broker");
   }
 
   @Test

@@ -48,7 +48,7 @@ record PartitionGrowth(ReplicaPlacer placer) {
           throw new RefusedException(
               ErrorCode.POLICY_VIOLATION,
               topic.name()
-                  + " is a schedule topic: with more partitions, a cancellation would miss its record. Its target can grow by itself.");
+                  + " is a schedule topic: with more partitions, a cancellation would miss its record. You can add partitions to its target topic instead.");
         }
         records.addAll(grow(image, topic, limit));
       } catch (RefusedException e) {

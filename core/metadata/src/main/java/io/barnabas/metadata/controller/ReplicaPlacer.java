@@ -11,6 +11,7 @@ import io.barnabas.protocol.RefusedException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -97,20 +98,14 @@ record ReplicaPlacer(Randomness randomness) {
             "The manual partition assignment includes broker "
                 + broker
                 + ", but no such broker is registered."
-                + (broker == 0 && isOnLoopback(image)
-                    ? " In the test kit, ids begin at 1 unless the broker setting node.id=0 is given."
-                    : ""));
+                + " The registered brokers are "
+                + new TreeSet<>(image.brokers().keySet())
+                + (broker == 0 ? "; none was started with node.id=0." : "."));
       }
     }
     if (new HashSet<>(replicas).size() < replicas.size()) {
       throw invalid("The manual partition assignment includes a broker more than once.");
     }
-  }
-
-  private static boolean isOnLoopback(ClusterImage image) {
-    return image.brokers().values().stream()
-        .flatMap(it -> it.endpoints().stream())
-        .allMatch(it -> it.host().equals("127.0.0.1"));
   }
 
   static RefusedException invalid(String message) {

@@ -77,7 +77,7 @@ final class TieringRules {
       throw new InvalidConfigException(
           "Tiered storage is off on the brokers "
               + brokers
-              + ". Each needs a Barnabas with tiered storage, and remote.storage.url without remote.log.storage.system.enable=false. Unregister those that are gone for good");
+              + ". Set remote.storage.url on each, remove any remote.log.storage.system.enable=false, and restart them. They must run Barnabas 0.3.0 or later. Unregister brokers that have been removed permanently");
     }
     List<Integer> controllers = ControllerRegistry.lacking(Tiering.FEATURE, image, controller);
     if (!controllers.isEmpty()) {

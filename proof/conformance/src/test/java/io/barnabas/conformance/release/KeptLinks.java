@@ -206,7 +206,7 @@ final class KeptLinks {
     if (hasSpare) {
       String topics = String.join(",", unfinished());
       assertThat(attempt("--mirror east --failover --timeout 1 --topics " + topics).errors())
-          .contains("goes on");
+          .contains("failover continues");
       await(links -> state(links, SEALING).equals("SEALING"));
       assertThat(state(describe(), STOPPING)).isEqualTo("STOPPING");
     }

@@ -32,7 +32,7 @@ class ShippedStoresTest {
   @CsvSource({
     "url=s3://b s3.endpoint=%s s3.access.key.id=a s3.secret.access.key=a, awssdk.services, refused",
     "url=azure://b azure.endpoint.url=%s azure.account.name=abc azure.account.key=abcd, AzureBucket, refused",
-    "url=gs://b gcs.endpoint.url=%s gcs.credentials.json={}, com.google.auth, does not give Google"
+    "url=gs://b gcs.endpoint.url=%s gcs.credentials.json={}, com.google.auth, does not contain Google"
   })
   void aStoreLoadsOnlyItsOwnAtItsFirstRequest(String settings, String own, String failure)
       throws IOException {

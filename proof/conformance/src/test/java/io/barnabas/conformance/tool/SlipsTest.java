@@ -204,7 +204,7 @@ class SlipsTest {
             .split(" ", -1);
     return switch (words[0]) {
       case "START" -> startWith(words[1].split("=", 2));
-      case "POST", "DELETE" ->
+      case "POST", "PUT", "DELETE" ->
           http.send(
                   HttpRequest.newBuilder(URI.create(expand("http://{console}") + words[1]))
                       .method(

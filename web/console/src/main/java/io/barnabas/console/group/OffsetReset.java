@@ -129,7 +129,11 @@ public final class OffsetReset {
               long found = atTime.getOrDefault(partition, -1L);
               yield found < 0 ? end : found;
             }
-            default -> throw new BadRequestException("offsets can't be set to " + wish.to());
+            default ->
+                throw new BadRequestException(
+                    "offsets can't be set to "
+                        + wish.to()
+                        + "; use earliest, latest, offset, shift or time");
           };
       long after = Math.clamp(wanted, start, Math.max(start, end));
       changes.put(partition, new Change(partition.partition(), before, after, end - after));

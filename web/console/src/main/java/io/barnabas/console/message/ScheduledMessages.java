@@ -64,7 +64,7 @@ final class ScheduledMessages {
                         .orElseThrow(
                             () ->
                                 new ClientException(
-                                    "its leader is still loading the pending records, or the topic is a mirror"));
+                                    "its leader is still loading the pending records, or the topic is a mirror or has no schedule.target"));
                 known.add(status);
                 status.next().forEach(it -> places.add(new Place(partition, it)));
               } catch (ClientException e) {
@@ -146,7 +146,7 @@ final class ScheduledMessages {
         .flatMap(it -> it.orThrow().stream())
         .allMatch(it -> it.next().isEmpty())) {
       throw new BadRequestException(
-          "this record is no longer pending: it has been delivered, replaced or cancelled");
+          "there is no pending record at this offset: it may have been delivered, replaced or cancelled");
     }
     Sending.send(
         cluster,

@@ -6,8 +6,14 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import io.barnabas.http.JsonCodec;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Turns records into JSON and back. */
@@ -40,11 +46,47 @@ public final class Json {
       if (e.getCause() instanceof BadRequestException known) {
         throw known;
       }
-      throw new BadRequestException(
-          "the request's body is not as expected: " + e.getOriginalMessage());
+      throw new BadRequestException("the request's body is not as expected: " + explain(e));
     } catch (IOException e) {
       throw new BadRequestException(String.valueOf(e));
     }
+  }
+
+  /** Describes a mismatch in JSON's terms, because Jackson's message names Java classes. */
+  private static String explain(JsonProcessingException failure) {
+    return switch (failure) {
+      case UnrecognizedPropertyException e ->
+          "unknown field %s; the fields are %s"
+              .formatted(e.getPropertyName(), e.getKnownPropertyIds());
+      case MismatchedInputException e when e.getTargetType() != null -> {
+        String field =
+            e.getPath().stream()
+                .map(
+                    it ->
+                        it.getFieldName() == null
+                            ? Integer.toString(it.getIndex())
+                            : it.getFieldName())
+                .collect(Collectors.joining("."));
+        yield (field.isEmpty() ? "the body" : field) + " must be " + jsonType(e.getTargetType());
+      }
+      default -> failure.getOriginalMessage();
+    };
+  }
+
+  private static String jsonType(Class<?> type) {
+    if (type.isEnum()) {
+      return "one of " + Arrays.toString(type.getEnumConstants());
+    }
+    if (type.isArray() || Collection.class.isAssignableFrom(type)) {
+      return "an array";
+    }
+    return switch (type.getSimpleName().toLowerCase(Locale.ROOT)) {
+      case "string" -> "a string";
+      case "boolean" -> "true or false";
+      case "short", "int", "integer", "long" -> "a whole number";
+      case "float", "double" -> "a number";
+      default -> "an object";
+    };
   }
 
   /** The document, null if the bytes are none; an object or an array, no bare word or number. */

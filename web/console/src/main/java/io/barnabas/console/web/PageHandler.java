@@ -10,9 +10,11 @@ import io.barnabas.observability.guard.BrowserGuard;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,7 +138,7 @@ final class PageHandler implements HttpServer.Handler {
       throws IOException {
     Optional<Router.Match<Routes.Handler>> match = routes.find(exchange.head().method(), path);
     if (match.isEmpty()) {
-      return withoutRoute(exchange, path);
+      return withoutRoute(exchange, path, routes);
     }
     Map<String, String> query = queryOf(exchange);
     Permit permit = entrance.permitOf(visitor);
@@ -147,14 +149,23 @@ final class PageHandler implements HttpServer.Handler {
         .answer(new Request(visitor, user, permit, match.get().names(), query, body));
   }
 
-  private static Answer withoutRoute(Exchange exchange, String path) throws IOException {
+  private static Answer withoutRoute(Exchange exchange, String path, Routes routes)
+      throws IOException {
     Answer file = path.equals("/index.html") ? null : Assets.find(path);
     if (file != null) {
       return file;
     }
     return exchange.head().isRead() && !path.startsWith("/api/") && !Assets.isForScripts(path)
         ? Assets.page(exchange.sender().site().prefix(), path)
-        : Answer.refusal(404, "there is nothing at " + path);
+        : Answer.refusal(404, "there is nothing at " + path + otherMethods(routes, path));
+  }
+
+  private static String otherMethods(Routes routes, String path) {
+    List<String> methods =
+        Stream.of("GET", "POST", "PUT", "DELETE")
+            .filter(it -> routes.find(it, path).isPresent())
+            .toList();
+    return methods.isEmpty() ? "" : " for this HTTP method; use " + String.join(" or ", methods);
   }
 
   static Map<String, String> queryOf(Exchange exchange) {

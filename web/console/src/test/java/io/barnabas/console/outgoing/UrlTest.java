@@ -53,16 +53,16 @@ class UrlTest {
       delimiter = '|',
       textBlock =
           """
-          s3cret:8081                             | begins with http:// or https://
-          '"http://s3cret"'                       | begins with http:// or https://
-          http:/s3cret                            | begins with http:// or https://
+          s3cret:8081                             | must begin with http:// or https://
+          '"http://s3cret"'                       | must begin with http:// or https://
+          http:/s3cret                            | must begin with http:// or https://
           http://ann:s3cret@                      | a host name
           http://<s3cret>                         | a host name
           http://[s3cret]                         | a host name
           http://ann:s3cret@::1:8081              | in brackets
           http://ann:s3cret@a:1,b:2               | one host
           http://ann:s3cret@a:1 http://b:2        | white space
-          http://ann:s3cret@a/;http://b           | a list has commas
+          http://ann:s3cret@a/;http://b           | separate the URLs with commas
           http://ann:s3cret@host:65536            | from 1 to 65535
           http://ann:s3cret/x@host                | percent-encode
           http://ann:12#s3cret@host               | percent-encode

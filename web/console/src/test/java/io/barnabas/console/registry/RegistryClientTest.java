@@ -55,7 +55,7 @@ class RegistryClientTest {
       })
   void aBadUrlIsRefusedWithoutBeingRepeated(String url) {
     assertThatThrownBy(() -> RegistrySource.Outside.parse(url))
-        .hasMessageMatching(".*(an address|percent-encode).*")
+        .hasMessageMatching(".*(the URL|an address|percent-encode).*")
         .hasMessageNotContaining("s3cret");
   }
 

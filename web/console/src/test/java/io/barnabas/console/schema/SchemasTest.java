@@ -138,7 +138,7 @@ class SchemasTest {
       delimiter = '|',
       textBlock =
           """
-          message A { int32 | no complete .proto file
+          message A { int32 | incomplete .proto file
           import "mine.proto"; message A {} | mine.proto
           message A {} message B {} | name one of its messages: A, B
           syntax = "proto3"; | has no message

@@ -86,7 +86,8 @@ public final class FeatureUpdate {
   /** Nodes that are down count too: they must be able to come back. */
   private Optional<String> lackOfSupport(String name, short level) {
     if (KnownFeature.forName(name) == null) {
-      return Optional.of("the controller does not know this feature");
+      return Optional.of(
+          "the controller does not know this feature; kafka-features.sh describe lists the features");
     }
     Map<String, List<FeatureRange>> nodes = new LinkedHashMap<>();
     image.controllers().forEach((id, it) -> nodes.put("controller " + id, features(it)));
