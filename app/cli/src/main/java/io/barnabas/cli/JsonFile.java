@@ -105,7 +105,7 @@ public final class JsonFile {
     List<Integer> brokers = new ArrayList<>();
     for (JsonNode broker : entry.path(name)) {
       if (!broker.isInt()) {
-        throw bad(entry + " has in '" + name + "' what is no broker's id");
+        throw bad(entry + " has in '" + name + "' something that is not a broker id");
       }
       brokers.add(broker.asInt());
     }

@@ -160,7 +160,7 @@ class UsageTest {
         misuse(
             ConfigsCommand::new,
             SERVER + "--describe --entity-type cats",
-            "'cats' is no entity type"));
+            "'cats' is not an entity type"));
   }
 
   static Stream<Arguments> misusesOfRecords() {
@@ -246,8 +246,8 @@ class UsageTest {
         groups("--list --describe", "say what to do"),
         groups("--list --group g", "leave out --group"),
         groups("--validate-regex a --list", "say what to do"),
-        groups("--list --state Sleeping", "'Sleeping' is no state of a group"),
-        groups("--list --type Odd", "'Odd' is no type of a group"),
+        groups("--list --state Sleeping", "'Sleeping' is not a group state"),
+        groups("--list --type Odd", "'Odd' is not a group type"),
         groups("--describe", "--describe needs one of --group and --all-groups"),
         groups("--describe --group g --all-groups", "--describe needs one of"),
         groups("--describe --group g --members --state", "--describe takes one of"),

@@ -41,7 +41,7 @@ final class JvmOptions {
     return unknown.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "This JVM does not know %s and goes on without; see KAFKA_HEAP_OPTS and KAFKA_OPTS"
+            "This JVM does not know %s and ignores it; see KAFKA_HEAP_OPTS and KAFKA_OPTS"
                 .formatted(String.join(", ", unknown)));
   }
 

@@ -124,7 +124,7 @@ final class QuorumSurvey {
   }
 
   private static String complaint(List<Quorum> quorums) {
-    return "The controllers at %s each lead a quorum of their own: keep one, and format the others anew with --no-initial-controllers, so that they join it"
+    return "The controllers at %s each lead a quorum of their own: keep one, and format the others again with --no-initial-controllers, so that they join it"
         .formatted(
             quorums.stream()
                 .map(quorum -> text(quorum.leader()))

@@ -103,7 +103,7 @@ final class SessionThread {
     } catch (ZnodeException.Unanswered e) {
       if (isNews(e)) {
         log.warn(
-            "{}. Brokers go on as they are, but nothing about the cluster can be changed",
+            "{}. Brokers keep running, but nothing about the cluster can be changed",
             e.getMessage());
       }
       pause(RETRY_MS);

@@ -115,7 +115,7 @@ class ParticipantTest {
     assertThat(image().configs(ConfigResource.ofTopic("orders")))
         .containsEntry("retention.ms", "-1");
     assertThatThrownBy(this::successorsImage)
-        .hasMessageContainingAll("/config/topics/orders", "no JSON", "correct it");
+        .hasMessageContainingAll("/config/topics/orders", "not valid JSON", "correct it");
   }
 
   @Test

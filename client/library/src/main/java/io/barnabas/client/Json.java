@@ -94,7 +94,7 @@ public final class Json {
             : reader.readValue(Serializer.buffers().serialize(bytes));
       } catch (IOException e) {
         throw new ClientException(
-            "this is no JSON of a %s: %s".formatted(type.getSimpleName(), reasonOf(e)), e);
+            "this is not valid JSON for a %s: %s".formatted(type.getSimpleName(), reasonOf(e)), e);
       }
     };
   }

@@ -83,7 +83,7 @@ class OtherClustersTest {
   @Test
   void a_visitor_gets_at_no_file_and_no_credentials_of_this_machine() {
     assertThatThrownBy(new AddedCluster("../up", "k:1", "")::address)
-        .hasMessageContaining("no name");
+        .hasMessageContaining("not a valid cluster name");
     assertThatThrownBy(new AddedCluster("a", "k:1", "ssl.keystore.location=/key")::address)
         .hasMessageContaining("can't be set here");
     assertThatThrownBy(

@@ -84,7 +84,7 @@ final class EntryOptions {
 
   private static String checked(String principal) {
     if (!principal.contains(":")) {
-      throw new UsageException("'" + principal + "' is no principal: write User:" + principal);
+      throw new UsageException("'" + principal + "' is not a principal: write User:" + principal);
     }
     return principal;
   }

@@ -61,7 +61,7 @@ enum EntityType {
     throw new UsageException(
         "'"
             + option
-            + "' is no entity type; there are topics, brokers, broker-loggers,"
+            + "' is not an entity type; the types are topics, brokers, broker-loggers,"
             + " client-metrics, groups, users, clients and ips");
   }
 }

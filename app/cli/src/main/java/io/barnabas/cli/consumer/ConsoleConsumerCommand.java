@@ -61,7 +61,7 @@ public final class ConsoleConsumerCommand implements Callable<Integer> {
   @Option(
       names = "--max-messages",
       paramLabel = "N",
-      description = "End after so many records. The default is to go on.")
+      description = "End after so many records. By default there is no limit.")
   private long maxRecords = Long.MAX_VALUE;
 
   @Option(

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
       "Play a small shop on a running broker: orders and payments, a group that keeps up with them"
           + " and one that falls behind. Unpaid orders expire through scheduled messages. The web console shows it, and after a minute an alert.",
       "",
-      "It goes on until Ctrl-C, and then deletes what it has made."
+      "It runs until Ctrl-C, and then deletes what it has made."
     },
     footer = {"", "Example:", "  barnabas demo"})
 public final class DemoCommand implements Callable<Integer> {

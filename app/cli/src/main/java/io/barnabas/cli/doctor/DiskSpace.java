@@ -85,7 +85,7 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
           where
               + "a log directory "
               + directory.path()
-              + " that is offline. Mount or repair its disk, or correct log.dirs. If its data is lost for good, run bin/kafka-storage.sh give-up --config FILE --log-dir "
+              + " that is offline. Mount or repair its disk, or correct log.dirs. If its data is permanently lost, run bin/kafka-storage.sh give-up --config FILE --log-dir "
               + ShellWord.of(directory.path())
               + " on that broker.");
     }

@@ -72,7 +72,7 @@ final class EagleSettings {
       return new HistoryAddress("", drivers, folder);
     }
     if (!url.startsWith("jdbc:")) {
-      throw new ClientException("efak.url is no JDBC address: it begins with jdbc:");
+      throw new ClientException("efak.url is not a JDBC URL: it must begin with jdbc:");
     }
     String driver = text("efak.driver", "a JDBC driver").strip();
     HistoryAddress.Login login =

@@ -67,7 +67,7 @@ final class PasswordCommand implements Callable<Integer> {
 
   private void writeFile(Path folder, UserLines lines) throws IOException {
     if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
-      throw new UsageException(folder + " is no directory that you may write to");
+      throw new UsageException(folder + " is not a directory that you may write to");
     }
     try {
       new Administrator(folder.resolve(Administrator.FILE)).set(read(lines, "New password: "));

@@ -39,7 +39,7 @@ final class GroupActions {
   @Option(
       names = "--reset-offsets",
       description =
-          "Show where groups without members would go on reading; with --execute let them.")
+          "Show the new offsets for groups without active members; --execute commits them.")
   private boolean resetOffsets;
 
   @Option(

@@ -146,6 +146,6 @@ final class ViewOptions {
       }
     }
     String all = String.join(", ", known.stream().sorted().toList());
-    throw new UsageException("'%s' is no %s of a group; there are %s".formatted(name, what, all));
+    throw new UsageException("'%s' is not a group %s; use one of %s".formatted(name, what, all));
   }
 }

@@ -114,7 +114,7 @@ public final class ClusterMirrorsCommand implements Callable<Integer> {
 
   @Option(
       names = {"--failover", "--stop"},
-      description = "Make topics writable at once and for good; report what may be missing.")
+      description = "Make topics writable immediately and permanently; report what may be missing.")
   boolean failover;
 
   @Option(
@@ -124,7 +124,7 @@ public final class ClusterMirrorsCommand implements Callable<Integer> {
 
   @Option(
       names = "--recover",
-      description = "Set the records of failed partitions aside, and copy them anew.")
+      description = "Set the records of failed partitions aside, and copy them again.")
   boolean recover;
 
   @Option(
@@ -168,7 +168,8 @@ public final class ClusterMirrorsCommand implements Callable<Integer> {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
-      description = "Stop waiting then; the cluster goes on. Default: 120, none for --cutover.")
+      description =
+          "Stop waiting after this time; the operation continues in the cluster. Default: 120, none for --cutover.")
   private @Nullable Integer timeout;
 
   public ClusterMirrorsCommand(Console console) {

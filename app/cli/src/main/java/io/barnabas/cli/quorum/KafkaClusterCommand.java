@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     customSynopsis = "kafka-cluster.sh ACTION --bootstrap-server HOST:PORT [OPTION]...",
     description =
-        "Shows a cluster's id, nodes and API versions, and forgets nodes that are gone for good.",
+        "Shows a cluster's id, nodes and API versions, and forgets nodes that were removed permanently.",
     footer = {"", "Example:", "  kafka-cluster.sh cluster-id --bootstrap-server localhost:9092"})
 public final class KafkaClusterCommand implements Callable<Integer> {
 

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
     name = "ship",
     sortOptions = false,
     description = {
-      "Send the lines of log files to a topic, and go on as they grow.", "",
+      "Send the lines of log files to a topic, and follow the files as they grow.", "",
       "Files may be rotated (app.log.1, app-2026-12-24.log, also with .gz), truncated or edited, also while this does not run. An edit of lines that were sent is not sent.",
           "",
       "The place in each file is saved in the topic barnabas-ship, in one transaction with the lines. So consumers with isolation.level=read_committed get each line once."
@@ -146,7 +146,7 @@ public final class ShipCommand implements Callable<Integer> {
       }
       console.err().println("There is no " + file + " yet; waiting for it.");
     } else if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-      throw new UsageException(file + " is no file that this user may read");
+      throw new UsageException(file + " is not a file that this user may read");
     }
     return file;
   }
@@ -187,7 +187,7 @@ public final class ShipCommand implements Callable<Integer> {
     try {
       int lines = shipper.step();
       if (troubles.remove(shipper) != null) {
-        console.err().println("Shipping goes on.");
+        console.err().println("Shipping continues.");
       }
       return lines;
     } catch (ClientException e) {

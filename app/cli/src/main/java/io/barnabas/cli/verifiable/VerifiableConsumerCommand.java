@@ -75,7 +75,7 @@ public final class VerifiableConsumerCommand implements Callable<Integer>, Rebal
   @Option(
       names = "--max-messages",
       paramLabel = "N",
-      description = "How many to read; -1 to go on until the process is told to stop.")
+      description = "How many to read; -1 to continue until the process is told to stop.")
   private long most = -1;
 
   @Option(names = "--session-timeout", paramLabel = "MS", description = "session.timeout.ms.")

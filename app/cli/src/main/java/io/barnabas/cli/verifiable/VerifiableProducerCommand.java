@@ -52,7 +52,7 @@ public final class VerifiableProducerCommand implements Callable<Integer> {
   @Option(
       names = "--max-messages",
       paramLabel = "N",
-      description = "How many to send; -1 to go on until the process is told to stop.")
+      description = "How many to send; -1 to continue until the process is told to stop.")
   private long most = -1;
 
   @Option(

@@ -131,7 +131,8 @@ public final class VerifyCommand implements Callable<Integer> {
 
   private static DirectorySummary read(Volume volume, Path path) throws IOException {
     if (!Files.isRegularFile(path.resolve(MetaProperties.FILE_NAME))) {
-      throw new UsageException(path + " is no data folder: it has no " + MetaProperties.FILE_NAME);
+      throw new UsageException(
+          path + " is not a data folder: it has no " + MetaProperties.FILE_NAME);
     }
     try {
       return DirectorySummary.read(volume, path);

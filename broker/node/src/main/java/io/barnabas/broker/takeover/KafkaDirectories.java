@@ -58,7 +58,7 @@ record KafkaDirectories(List<DirectorySummary> directories, Path metadataDir) {
     return owner.orElseThrow(
         () ->
             new TakeoverRefusedException(
-                "%s has no %s: it is no log directory of a Kafka"
+                "%s has no %s: it is not a Kafka log directory"
                     .formatted(directories.getFirst().path(), MetaProperties.FILE_NAME)));
   }
 

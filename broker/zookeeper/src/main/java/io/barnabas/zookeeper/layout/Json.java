@@ -22,7 +22,7 @@ public record Json(String path, JsonNode node) {
     try {
       return new Json(path, MAPPER.readTree(text));
     } catch (JsonProcessingException e) {
-      throw malformed(path, "it is no JSON");
+      throw malformed(path, "it is not valid JSON");
     }
   }
 
@@ -71,7 +71,7 @@ public record Json(String path, JsonNode node) {
   public List<Integer> numbers(String name) {
     List<Json> elements = at(name).elements();
     if (!elements.stream().allMatch(it -> it.node.isInt())) {
-      throw malformed(path, "\"" + name + "\" is no list of numbers");
+      throw malformed(path, "\"" + name + "\" is not a list of numbers");
     }
     return elements.stream().map(it -> it.node.intValue()).toList();
   }

@@ -221,7 +221,7 @@ public final class ConfigRules {
       return " (did you mean schedule.target?)";
     }
     return name.matches("(default\\.)?replication.factor|(num\\.)?partitions")
-        ? " (that is no config; kafka-topics.sh has the options --partitions and --replication-factor)"
+        ? " (that is not a config; kafka-topics.sh has the options --partitions and --replication-factor)"
         : hint(ConfigTable.TOPIC, name, value);
   }
 

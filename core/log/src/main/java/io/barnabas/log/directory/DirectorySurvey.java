@@ -426,13 +426,13 @@ public final class DirectorySurvey {
 
   /** Tells the operator what to do about a missing directory. */
   public static String advice(String path) {
-    return "Log directory %s is missing: mount its disk, or correct log.dirs. If its data is lost for good, run bin/kafka-storage.sh give-up --config FILE --log-dir %s"
+    return "Log directory %s is missing: mount its disk, or correct log.dirs. If its data is permanently lost, run bin/kafka-storage.sh give-up --config FILE --log-dir %s"
         .formatted(path, ShellWord.of(path));
   }
 
   /** Tells the operator of a controller what to do if {@link #hasLostMetadataLog}. */
   public String metadataAdvice(boolean hasPeers) {
-    return "This node has data, but there is no metadata log in %s: mount its disk, or correct log.dirs and metadata.log.dir. If it is lost for good, %s"
+    return "This node has data, but there is no metadata log in %s: mount its disk, or correct log.dirs and metadata.log.dir. If it is permanently lost, %s"
         .formatted(
             metadataDir.orElseThrow(),
             hasPeers

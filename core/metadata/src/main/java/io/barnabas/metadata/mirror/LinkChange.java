@@ -91,7 +91,7 @@ public final class LinkChange {
         unable.isEmpty(),
         "The nodes "
             + unable
-            + " run Apache Kafka or a Barnabas without mirroring. Upgrade them, or unregister those that are gone for good.");
+            + " run Apache Kafka or a Barnabas without mirroring. Upgrade them, or unregister those that were removed permanently.");
     allow(
         MirrorLink.all(image).size() < MAX_LINKS,
         "A cluster has at most " + MAX_LINKS + " mirrors.");

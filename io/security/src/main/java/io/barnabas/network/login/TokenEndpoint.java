@@ -69,7 +69,7 @@ final class TokenEndpoint implements FetchedLogins {
     if (option.startsWith(EXTENSION)) {
       String name = option.substring(EXTENSION.length());
       if (!name.matches("[A-Za-z]+") || name.equals("auth") || !value.matches("[!-~ \t\r\n]+")) {
-        throw new InvalidLoginException("The option " + option + " is no valid SASL extension");
+        throw new InvalidLoginException("The option " + option + " is not a valid SASL extension");
       }
       extensions.put(name, value);
     }

@@ -103,7 +103,7 @@ class GuideTest {
   @Test
   void theBrokerGoesOnWithoutOptionsOfOldJvms() {
     assertThat(terminal.output("cat logs/kafkaServer.out"))
-        .contains("does not know -XX:PermSize=128m and goes on");
+        .contains("does not know -XX:PermSize=128m and ignores it");
   }
 
   @Test

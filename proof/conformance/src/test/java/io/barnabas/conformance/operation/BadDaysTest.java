@@ -104,7 +104,7 @@ class BadDaysTest {
         awaitMove(machines);
         machines.kill(4);
         assertThat(leave.awaitExit(0))
-            .containsSubsequence("a broker has gone", "Planning anew", "forgotten broker 3");
+            .containsSubsequence("a broker has gone", "Planning again", "forgotten broker 3");
       }
     }
   }

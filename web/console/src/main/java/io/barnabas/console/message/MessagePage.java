@@ -224,7 +224,7 @@ public record MessagePage(
         }
       }
     } catch (NumberFormatException e) {
-      throw new BadRequestException("'" + text + "' is no list of positions");
+      throw new BadRequestException("'" + text + "' is not a list of positions");
     }
     return positions;
   }

@@ -86,7 +86,7 @@ public record AddedCluster(String name, String servers, String settings) {
     try {
       return new HashMap<>(ClientProperties.read(new StringReader(settings)).values());
     } catch (IOException | IllegalArgumentException e) {
-      throw new BadRequestException("the settings are no properties: " + e.getMessage());
+      throw new BadRequestException("the settings are not in properties format: " + e.getMessage());
     }
   }
 

@@ -15,7 +15,9 @@ public record ClusterAddress(String name, String where, Supplier<ClientPropertie
   public ClusterAddress {
     if (!name.matches("\\w[\\w.-]{0,59}")) {
       throw new ClientException(
-          "'" + name + "' is no name for a cluster: use up to 60 letters, digits, dots and dashes");
+          "'"
+              + name
+              + "' is not a valid cluster name: use up to 60 letters, digits, dots and dashes");
     }
   }
 }

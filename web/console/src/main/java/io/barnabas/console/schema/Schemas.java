@@ -93,7 +93,7 @@ public final class Schemas {
         return this;
       }
       if (text.strip().startsWith("{") || text.strip().startsWith("[")) {
-        throw new IOException("this is no Avro schema: it is not valid JSON");
+        throw new IOException("this is not an Avro schema: it is not valid JSON");
       }
       ProtoText proto = ProtoText.parse(text);
       return new TopicSchema(

@@ -195,7 +195,7 @@ record ExpressionParser(Cursor cursor, ZoneId zone, List<Query.Item> aliases) {
     try {
       return Values.canonical(new BigDecimal(token.text()));
     } catch (NumberFormatException e) {
-      throw new BrokenQueryException("this is no number", token.at());
+      throw new BrokenQueryException("this is not a number", token.at());
     }
   }
 

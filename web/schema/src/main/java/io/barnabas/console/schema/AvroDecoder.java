@@ -32,7 +32,7 @@ public final class AvroDecoder implements ValueDecoder {
     try {
       this.schema = new Schema.Parser().parse(AvroParser.standard(schema));
     } catch (AvroRuntimeException | InvalidSchemaException e) {
-      throw new IOException("this is no Avro schema: " + e.getMessage(), e);
+      throw new IOException("this is not an Avro schema: " + e.getMessage(), e);
     }
   }
 

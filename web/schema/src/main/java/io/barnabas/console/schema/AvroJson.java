@@ -64,7 +64,7 @@ record AvroJson(BinaryDecoder in, JsonGenerator out) {
   private boolean truth() throws IOException {
     byte value = bytes(1)[0];
     if (value != 0 && value != 1) {
-      throw new IOException(value + " is no boolean");
+      throw new IOException(value + " is not a boolean");
     }
     return value == 1;
   }

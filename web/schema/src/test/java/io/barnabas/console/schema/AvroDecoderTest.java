@@ -60,6 +60,6 @@ class AvroDecoderTest {
   @Test
   void bytesOfAnotherSchemaAreNotGuessedAt() {
     assertThatThrownBy(() -> read("'string'", "02 ff")).hasMessageContaining("UTF-8");
-    assertThatThrownBy(() -> read("'boolean'", "07")).hasMessageContaining("no boolean");
+    assertThatThrownBy(() -> read("'boolean'", "07")).hasMessageContaining("not a boolean");
   }
 }

@@ -61,7 +61,7 @@ public final class Balancing {
     steps.awaitEarlier();
     Balance.Plan plan = propose();
     for (; !steps.run(plan.moves()); plan = propose()) {
-      out.println("Planning anew.");
+      out.println("Planning again.");
     }
     return plan;
   }

@@ -140,7 +140,7 @@ final class MoveSteps {
     for (var left = ongoing(step.keySet()); !left.isEmpty(); left = ongoing(step.keySet())) {
       if (isStopped.getAsBoolean()) {
         cancel(left.keySet(), "the command is stopped");
-        throw new ClientException("stopped; run the command again to go on");
+        throw new ClientException("stopped; run the command again to continue");
       }
       left.values().removeIf(move -> !isStuck(move));
       if (!left.isEmpty()) {

@@ -86,7 +86,7 @@ record Departure(Cluster cluster, int broker, PrintStream out) {
   private void requireNone(List<String> topics) {
     if (!topics.isEmpty()) {
       throw new ClientException(
-          "no other broker can take what broker %d has of %s: add a broker, start those that are down or remove them for good by kafka-cluster.sh unregister, make room, or have fewer replicas"
+          "no other broker can take what broker %d has of %s: add a broker, start those that are down or remove them permanently with kafka-cluster.sh unregister, make room, or have fewer replicas"
               .formatted(broker, String.join(", ", topics)));
     }
   }

@@ -64,7 +64,7 @@ public final class DrainCommand implements Callable<Integer> {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
-      description = "Fail after so long; the drain goes on. Default: no limit.")
+      description = "Fail after so long; the drain continues. Default: no limit.")
   private int timeoutSeconds = Integer.MAX_VALUE;
 
   public DrainCommand(Console console) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
     name = "leave",
     sortOptions = false,
     description = {
-      "Have a broker leave for good, also a dead one: give all its partitions to others, "
+      "Have a broker leave permanently, even if it is down: give all its partitions to others, "
           + "stop it, and have the cluster forget it. Its line is taken out of the file of hosts."
     },
     footer = {"", "Example:", "  barnabas cluster leave --hosts hosts --broker 3"})

@@ -24,7 +24,7 @@ public record FeatureSupport(FeatureRange feature, ClusterImage image) {
     return nodes.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "The nodes %s would ignore %s. Upgrade them to Barnabas 0.5.0 or later, or unregister those that are gone for good"
+            "The nodes %s would ignore %s. Upgrade them to Barnabas 0.5.0 or later, or unregister those that were removed permanently"
                 .formatted(nodes, what));
   }
 
