@@ -57,11 +57,8 @@ public final class Main implements Callable<Integer> {
           Metric.GROUPS_CPU,
           Metric.NARROW_CPU,
           Metric.WIDE_CPU,
-          Metric.NODES_NARROW_CPU,
-          Metric.NODES_WIDE_CPU,
           Metric.HIGHEST_RATE,
           Metric.CLIENT_TRANSACTIONS,
-          Metric.COMPACTION,
           Metric.START,
           Metric.IDLE_MEMORY,
           Metric.FETCH,
@@ -75,7 +72,7 @@ public final class Main implements Callable<Integer> {
   @Option(
       names = "--headline",
       description =
-          "The table of docs/benchmarks.md. Its chart goes to proof/benchmarks/target/benchmarks.svg.")
+          "The single-broker tables of docs/benchmarks.md. Their chart goes to proof/benchmarks/target/benchmarks.svg.")
   private boolean isHeadline;
 
   @Option(
@@ -94,13 +91,14 @@ public final class Main implements Callable<Integer> {
   @Option(
       names = "--seconds",
       description =
-          "Length of a measured window. Default: 10; 8 for everyday loads; 3 for the other rows of --headline")
+          "Length of a measured window. Default: 10; 8 for everyday loads; 5 for the other rows of --headline")
   private @Nullable Integer seconds;
 
   @Option(
       names = "--warm-up",
       description =
-          "Seconds of load before each window. Default: 8, which everyday loads multiply for their bound; 1 to 5 for the other rows of --headline")
+          "Seconds of load before each window. Default: 8. Everyday loads run until the JIT compilers are idle,"
+              + " for at most a multiple of this (default: 40). The other rows of --headline run for 2 to 30.")
   private @Nullable Integer warmUpSeconds;
 
   @Option(
@@ -217,7 +215,7 @@ public final class Main implements Callable<Integer> {
     boolean encrypts = part.rows().stream().anyMatch(Row::isEncrypted);
     boolean takesVariants = !isHeadline || !part.isSteady();
     return contestants.stream()
-        .filter(it -> takesVariants || it.hasDefaults() || it.processors() > 0)
+        .filter(it -> takesVariants || it.hasDefaultDurability())
         .map(it -> encrypts ? it.encrypting() : it)
         .toList();
   }
@@ -228,10 +226,7 @@ public final class Main implements Callable<Integer> {
       throw new ParameterException(new CommandLine(this), "--headline chooses its rows itself");
     }
     if (isHeadline) {
-      return List.of(
-          new Part(SteadyRows.ONE_BROKER, count),
-          new Part(rows(), count),
-          new Part(SteadyRows.OWN_BROKERS, count));
+      return List.of(new Part(SteadyRows.ONE_BROKER, count), new Part(rows(), count));
     }
     if (!isOrdinaryDisk) {
       return List.of(new Part(rows(), count));
@@ -303,14 +298,14 @@ public final class Main implements Callable<Integer> {
       return new Windows(QUICK, QUICK, QUICK);
     }
     if (part.isSteady()) {
-      Duration bound = secondsOr(warmUpSeconds, 8);
+      Duration bound = secondsOr(warmUpSeconds, 40);
       return new Windows(
           Collections.min(List.of(STEADY_STEP, bound)), bound, secondsOr(seconds, 8));
     }
     return new Windows(
-        secondsOr(warmUpSeconds, isHeadline ? 1 : 8),
-        secondsOr(warmUpSeconds, isHeadline ? 5 : 8),
-        secondsOr(seconds, isHeadline ? 3 : 10));
+        secondsOr(warmUpSeconds, isHeadline ? 2 : 8),
+        secondsOr(warmUpSeconds, isHeadline ? 30 : 8),
+        secondsOr(seconds, isHeadline ? 5 : 10));
   }
 
   private static Duration secondsOr(@Nullable Integer given, int otherwise) {

@@ -55,7 +55,7 @@ public record RatioChart(Results results, List<Metric> metrics, String theirs, S
     svg.append(line("<path d='M%.0f %dV%d' stroke='black'/>", even, TOP - 8, bottom));
     return svg.append(
             line(
-                "<text x='%.0f' y='%d' text-anchor='middle'>%s, times the rate, or times less CPU, time or memory; %s = 1</text></svg>",
+                "<text x='%.0f' y='%d' text-anchor='middle'>How many times better %s does than %s. A bar below 1 is a loss.</text></svg>",
                 WIDTH / 2.0, TOP - 14, ours, theirs))
         .toString();
   }

@@ -54,6 +54,9 @@ record ClientTransactionsRow() implements Row {
       producer.commitTransaction();
       nanos.recordValue(System.nanoTime() - now);
     }
+    // Shows whether the rate had levelled off when the warm-up ended.
+    System.err.println(
+        "  " + nanos.getTotalCount() + " transactions in " + time.toSeconds() + " s");
     return nanos;
   }
 }

@@ -17,7 +17,7 @@ record HeadlineReadRow(Row row) implements Row {
 
   @Override
   public void measure(Session session) throws IOException {
-    if (session.contestant().hasDefaults()) {
+    if (session.contestant().hasDefaultDurability()) {
       row.measure(session.warmingUpLonger(MAX_WARM_UPS));
     }
   }

@@ -34,7 +34,10 @@ record QuietRow() implements Row {
     try (AdminConnection admin = session.admin()) {
       Uuid topic = admin.createTopic(name(), 1);
       admin.awaitReady(name(), 1);
-      PacedLoad.latencies(broker, topic, PacedLoad.INTERVAL, session.windows().warmUp());
+      session.warmUp(
+          name(),
+          () -> PacedLoad.latencies(broker, topic, PacedLoad.INTERVAL, session.windows().warmUp()),
+          session.broker().figures()::compilerSeconds);
       session.record(
           Metric.QUIET_P50, Metric.QUIET_P99, PacedLoad.latencies(broker, topic, INTERVAL, window));
     }

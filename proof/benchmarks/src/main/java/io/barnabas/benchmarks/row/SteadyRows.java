@@ -101,7 +101,7 @@ public final class SteadyRows {
                   Metric.NODES_WIDE_WAKE_UPS)));
 
   /** The rows that start their own brokers. */
-  public static final List<Row> OWN_BROKERS =
+  static final List<Row> OWN_BROKERS =
       List.of(new CompactionRow(), new SteadyClusterRow("steady-cluster", REPLICATED, 10_000));
 
   /** The two parts of {@code steady-cluster}, as separate rows. */

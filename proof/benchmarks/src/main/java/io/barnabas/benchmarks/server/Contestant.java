@@ -43,9 +43,9 @@ public sealed interface Contestant permits ApacheKafka, Barnabas {
     return 0;
   }
 
-  /** False for the variants that differ in when they sync, or in their processors. */
-  default boolean hasDefaults() {
-    return title().equals(APACHE_KAFKA) || title().equals(BARNABAS);
+  /** False for the variants that differ in when they sync. */
+  default boolean hasDefaultDurability() {
+    return title().equals(APACHE_KAFKA) || title().equals(BARNABAS) || processors() > 0;
   }
 
   /**
