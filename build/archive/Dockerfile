@@ -11,5 +11,5 @@ RUN /opt/barnabas-*/container/install
 ENV PATH=/opt/barnabas/bin:$PATH LANG=C.UTF-8
 VOLUME /var/lib/barnabas /var/lib/kafka/data
 EXPOSE 9092
-# No USER: the entry point becomes the owner of the data, which another image may have written.
+# No USER: the entry point runs as the user who owns the data, which another image may have written.
 ENTRYPOINT ["/opt/barnabas/bin/container-entrypoint"]

@@ -141,8 +141,7 @@ class RecordsAndDirsTest {
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.out().lines().skip(2))
         .containsExactly(
-            "partition: not-there-0\terror: there is no topic 'not-there', and the broker creates"
-                + " none",
+            "partition: not-there-0\terror: there is no topic 'not-there'; check its name, or create it",
             "partition: offsets-a-0\tlow_watermark: 0",
             "partition: offsets-a-1\terror: The offset is outside of the partition's log.");
   }

@@ -235,7 +235,7 @@ class TieredToolsTest {
       assertThat(verifyBackup(key))
           .contains(
               "metadata/0",
-              "The metadata can't be restored",
+              "The metadata can't be fully restored",
               "deleted/A",
               "Problems left: " + (copies.size() + 2));
     }

@@ -129,6 +129,11 @@ public final class Coordinator {
                   code,
                   "WRITE",
                   kind == Kind.GROUP ? "the transactional id" : "the transactional id " + key);
+          case TOPIC_AUTHORIZATION_FAILED ->
+              request.apiKey() == ApiKey.CONSUMER_GROUP_HEARTBEAT.id()
+                      || request.apiKey() == ApiKey.SHARE_GROUP_HEARTBEAT.id()
+                  ? ServerErrorException.explain(code, "DESCRIBE", "a subscribed topic")
+                  : null;
           default -> null;
         });
   }

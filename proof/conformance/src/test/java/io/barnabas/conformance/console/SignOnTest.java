@@ -185,7 +185,7 @@ class SignOnTest {
     "scram,,a local user",
     "ANONYMOUS,,a local user",
     "eve+sales,,[Group:sales]",
-    "entra,,above 200",
+    "entra,,more than 200",
     "ann+devs,ahead,clock says",
     "ann+devs,/me,groups are unknown",
     "ann+devs,/token,HTTP 503"

@@ -233,7 +233,7 @@ class LibraryEdgesTest {
             "",
             List.of("--topic=forbidden", "--bootstrap-server=" + cluster.bootstrapServers()));
     assertThat(tool.exitCode()).isNotZero();
-    assertThat(tool.errors()).contains("forbidden", "denied");
+    assertThat(tool.errors()).contains("forbidden", "lacks the permission");
   }
 
   @Test

@@ -331,12 +331,12 @@ class LibraryFailuresTest {
         connect(protocol).consumer("forbidden", Deserializer.string(), Deserializer.string());
     ofGroup.subscribe(Set.of(topic));
     for (var consumer : List.of(ofTopic, ofGroup, ofTopic, ofGroup)) {
-      assertThatThrownBy(() -> consumer.poll(LONG)).hasMessageContaining("denied");
+      assertThatThrownBy(() -> consumer.poll(LONG)).hasMessageContaining("lacks the permission");
     }
     assertThatThrownBy(
             () ->
                 connect(protocol).consume("forbidden", topic, String.class, _ -> {}, inKeyOrder()))
-        .hasMessageContaining("denied");
+        .hasMessageContaining("lacks the permission");
   }
 
   @Test
@@ -348,9 +348,9 @@ class LibraryFailuresTest {
     assertThat(consumer.poll(LONG)).hasSize(1);
     GuardedCluster.forbid(cluster, ResourceType.TOPIC, topic);
     for (int i = 0; i < 3; i++) {
-      assertThatThrownBy(() -> consumer.poll(LONG)).hasMessageContaining("denied");
+      assertThatThrownBy(() -> consumer.poll(LONG)).hasMessageContaining("lacks the permission");
       assertThatThrownBy(() -> producer.send(record(0, "k", "v")).await())
-          .hasMessageContaining("denied");
+          .hasMessageContaining("lacks the permission");
     }
     assertThat(producer.send(new ProducerRecord<>("narrow", "other topics go on")).await().offset())
         .isNotNegative();

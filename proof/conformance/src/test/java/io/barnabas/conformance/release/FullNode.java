@@ -119,7 +119,7 @@ final class FullNode implements AutoCloseable {
         () -> send(Port.METRICS, "GET /ready").body());
   }
 
-  /** Creates a topic, groups and a link, because their metrics appear only once one exists. */
+  /** Creates topics, groups and a link, because their metrics appear only once one exists. */
   void use(String mirrorSource) throws Exception {
     String servers = process.broker().bootstrapServers();
     String link =
@@ -138,6 +138,9 @@ final class FullNode implements AutoCloseable {
       NewTopic tiered =
           new NewTopic("t", 1, (short) 1).configs(Map.of("remote.storage.enable", "true"));
       admin.createTopics(List.of(tiered)).all().get();
+      NewTopic schedule =
+          new NewTopic("later", 1, (short) 1).configs(Map.of("schedule.target", "t"));
+      admin.createTopics(List.of(schedule)).all().get();
       var offsets = Map.of(new TopicPartition("t", 0), new OffsetAndMetadata(0));
       admin.alterConsumerGroupOffsets("g", offsets).all().get();
       queue.subscribe(List.of("t"));

@@ -229,7 +229,8 @@ public final class SimulatedObjectStore {
           () -> {
             ByteBuffer content = find(key).content();
             if (position > content.limit() - sizeBytes) {
-              throw new ObjectStoreException(Reason.CORRUPT, key + " ends before the range does");
+              throw new ObjectStoreException(
+                  Reason.CORRUPT, key + " is shorter than the requested range");
             }
             return copy(content.slice((int) position, sizeBytes));
           });
