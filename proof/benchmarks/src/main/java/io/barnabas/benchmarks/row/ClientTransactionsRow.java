@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -14,6 +17,11 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 /** Counts the transactions that one of Kafka's producers commits, one after the other. */
 record ClientTransactionsRow() implements Row {
   private static final int RECORDS = 10;
+
+  /** Well above the number of calls after which HotSpot optimizes a method. */
+  private static final int WARM_UP_TRANSACTIONS = 30_000;
+
+  private static final int WARM_UP_PRODUCERS = 6;
 
   @Override
   public String name() {
@@ -25,6 +33,7 @@ record ClientTransactionsRow() implements Row {
     Endpoint endpoint = Endpoint.of(session.broker());
     NewTopic topic = new NewTopic(name(), ProduceRow.PARTITIONS, (short) 1);
     endpoint.create(topic);
+    warmUpInParallel(endpoint);
     Histogram warmUp = new Histogram(3);
     try (var producer = endpoint.producer(Map.of("transactional.id", name()))) {
       producer.initTransactions();
@@ -35,9 +44,36 @@ record ClientTransactionsRow() implements Row {
       Histogram nanos = commit(producer, session.windows().measured());
       double seconds = (System.nanoTime() - startNanos) / 1e9;
       session.profiler().end(session.broker().pid(), session.contestant().title() + " " + name());
-      endpoint.requireRecords(topic, RECORDS * (warmUp.getTotalCount() + nanos.getTotalCount()));
+      endpoint.requireRecords(
+          topic, RECORDS * (WARM_UP_TRANSACTIONS + warmUp.getTotalCount() + nanos.getTotalCount()));
       session.record(Metric.CLIENT_TRANSACTIONS, nanos.getTotalCount() / seconds);
       session.record(Metric.TRANSACTION_P50, Metric.TRANSACTION_P99, nanos);
+    }
+  }
+
+  /**
+   * A single producer commits so slowly on a cold Kafka that the JIT compilers look idle long
+   * before the transaction path is compiled.
+   */
+  private void warmUpInParallel(Endpoint endpoint) {
+    try (var threads = Executors.newFixedThreadPool(WARM_UP_PRODUCERS)) {
+      IntStream.range(0, WARM_UP_PRODUCERS)
+          .mapToObj(id -> CompletableFuture.runAsync(() -> warmUp(endpoint, id), threads))
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
+  }
+
+  private void warmUp(Endpoint endpoint, int id) {
+    JsonRecords records = new JsonRecords();
+    try (var producer = endpoint.producer(Map.of("transactional.id", "warm-up-" + id))) {
+      producer.initTransactions();
+      for (int i = 0; i < WARM_UP_TRANSACTIONS / WARM_UP_PRODUCERS; i++) {
+        begin(producer, records, System.nanoTime());
+        // On busy cores, the producer's EndTxn can overtake unsent records.
+        producer.flush();
+        producer.commitTransaction();
+      }
     }
   }
 
@@ -47,10 +83,7 @@ record ClientTransactionsRow() implements Row {
     Histogram nanos = new Histogram(3);
     long startNanos = System.nanoTime();
     for (long now = startNanos; now - startNanos < time.toNanos(); now = System.nanoTime()) {
-      producer.beginTransaction();
-      for (int i = 0; i < RECORDS; i++) {
-        var _ = producer.send(records.next(name(), now));
-      }
+      begin(producer, records, now);
       producer.commitTransaction();
       nanos.recordValue(System.nanoTime() - now);
     }
@@ -58,5 +91,13 @@ record ClientTransactionsRow() implements Row {
     System.err.println(
         "  " + nanos.getTotalCount() + " transactions in " + time.toSeconds() + " s");
     return nanos;
+  }
+
+  /** Begins a transaction and sends its records. */
+  private void begin(KafkaProducer<byte[], byte[]> producer, JsonRecords records, long nowNanos) {
+    producer.beginTransaction();
+    for (int i = 0; i < RECORDS; i++) {
+      var _ = producer.send(records.next(name(), nowNanos));
+    }
   }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Puts JVMs under load until their JIT compilers are almost idle. */
 final class WarmUp {
   /** The JVMs are warm once all JIT compilers together use at most this fraction of a core. */
-  private static final double WARM_SHARE = 0.1;
+  private static final double WARM_SHARE = 0.05;
 
   private WarmUp() {}
 
