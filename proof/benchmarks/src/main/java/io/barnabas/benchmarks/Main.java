@@ -57,13 +57,13 @@ public final class Main implements Callable<Integer> {
           Metric.GROUPS_CPU,
           Metric.NARROW_CPU,
           Metric.WIDE_CPU,
-          Metric.HIGHEST_RATE,
           Metric.CLIENT_TRANSACTIONS,
           Metric.START,
           Metric.IDLE_MEMORY,
           Metric.FETCH,
           Metric.LARGE,
           Metric.MEDIUM,
+          Metric.QUIET_P50,
           Metric.QUIET_P99);
 
   @Option(names = "--quick", description = "One round of windows of 3 seconds.")
