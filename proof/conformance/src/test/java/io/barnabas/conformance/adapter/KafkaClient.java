@@ -9,6 +9,7 @@ import io.barnabas.conformance.client.OfficialTransactions;
 import io.barnabas.conformance.client.Release;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.AdminClient;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** The release whose class loader has loaded this class. */
 public final class KafkaClient implements OfficialClient {
   private final Release release;
+  private final AtomicInteger clientCount = new AtomicInteger();
 
   public KafkaClient(Release release) {
     this.release = release;
@@ -34,7 +36,7 @@ public final class KafkaClient implements OfficialClient {
     return new TransactionsAdapter(release, kafkaProducer(settings));
   }
 
-  private static KafkaProducer<String, String> kafkaProducer(Map<String, String> settings) {
+  private KafkaProducer<String, String> kafkaProducer(Map<String, String> settings) {
     return withOwnLoader(
         () ->
             new KafkaProducer<>(
@@ -62,8 +64,13 @@ public final class KafkaClient implements OfficialClient {
         release, withOwnLoader(() -> AdminClient.create(properties(settings))));
   }
 
-  private static Properties properties(Map<String, String> settings) {
+  private Properties properties(Map<String, String> settings) {
     Properties properties = new Properties();
+    if (!release.isAtLeast(Release.V2_8)) {
+      // Every release numbers its default client ids from 1, but all share this JVM's MBean server.
+      // An old client hangs if another client registers an MBean of the same name at the same time.
+      properties.put("client.id", "client-" + release + "-" + clientCount.incrementAndGet());
+    }
     properties.putAll(settings);
     return properties;
   }
