@@ -96,9 +96,11 @@ public final class Main implements Callable<Integer> {
 
   @Option(
       names = "--warm-up",
-      description =
-          "Seconds of load before each window. Default: 8. Everyday loads run until the JIT compilers are idle,"
-              + " for at most a multiple of this (default: 40). The other rows of --headline run for 2 to 30.")
+      description = {
+        "Seconds of load before each measurement (default: 8).",
+        "With --headline, the default is to warm up until the JIT compilers are idle, for at most 30 s.",
+        "The everyday loads always warm up until the JIT compilers are idle. For them, this option sets the time limit (default: 40), which some loads extend."
+      })
   private @Nullable Integer warmUpSeconds;
 
   @Option(

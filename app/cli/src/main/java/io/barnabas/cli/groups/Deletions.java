@@ -60,17 +60,15 @@ record Deletions(Cluster cluster, PrintStream out) {
   boolean deleteOffsets(String group, TopicScope topics) {
     SortedMap<TopicPartition, ErrorCode> results = new TreeMap<>();
     SortedSet<TopicPartition> chosen = partitions(topics);
-    ErrorCode refusal = ErrorCode.NONE;
+
     try {
       results.putAll(new GroupOffsets(cluster).delete(group, chosen));
+      out.println("Request succeeded for deleting offsets from group " + group + ".");
     } catch (ServerErrorException e) {
-      refusal = e.code();
+      out.println("\nError: " + e.getMessage());
       chosen.forEach(partition -> results.put(partition, e.code()));
     }
-    out.println(
-        refusal == ErrorCode.NONE
-            ? "Request succeeded for deleting offsets from group " + group + "."
-            : "\nError: " + refusal.message());
+
     print(results);
     return results.values().stream().allMatch(ErrorCode.NONE::equals);
   }

@@ -70,7 +70,9 @@ public final class GroupOffsets {
     return cluster.repeat(
         () ->
             coordinator.ask(
-                request, OffsetDeleteResponse.class, (ignored, answer) -> deleted(answer)));
+                request,
+                OffsetDeleteResponse.class,
+                (ignored, answer) -> deleted(groupId, answer)));
   }
 
   private static OffsetDeleteRequest.OffsetDeleteRequestTopic deleteTopic(
@@ -86,8 +88,14 @@ public final class GroupOffsets {
                 .toList());
   }
 
-  private static SortedMap<TopicPartition, ErrorCode> deleted(OffsetDeleteResponse response) {
-    ServerErrorException.check(response.errorCode(), null);
+  private static SortedMap<TopicPartition, ErrorCode> deleted(
+      String groupId, OffsetDeleteResponse response) {
+    ServerErrorException.check(
+        response.errorCode(),
+        "Can't delete offsets of the group %s: %s"
+            .formatted(
+                groupId,
+                ServerErrorException.explain(response.errorCode(), "DELETE", "that group")));
     SortedMap<TopicPartition, ErrorCode> results = new TreeMap<>();
     for (OffsetDeleteResponse.OffsetDeleteResponseTopic topic : response.topics()) {
       for (OffsetDeleteResponse.OffsetDeleteResponsePartition partition : topic.partitions()) {
