@@ -101,7 +101,8 @@ public final class Tool {
             .println(
                 command.getCommandSpec().qualifiedName()
                     + ": "
-                    + ClientHints.messageOf(failed, command.getParseResult()));
+                    + ClientHints.messageOf(
+                        failed, command.getCommandSpec().root().commandLine().getParseResult()));
         yield FAILED;
       }
       case InvalidTlsException invalid ->

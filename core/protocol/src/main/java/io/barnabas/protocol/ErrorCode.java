@@ -27,7 +27,8 @@ public enum ErrorCode {
   INVALID_TOPIC_EXCEPTION(
       17, false, "The topic's name is not valid, or the topic may not be used so."),
   RECORD_LIST_TOO_LARGE(18, false, "The batches together are larger than a segment."),
-  NOT_ENOUGH_REPLICAS(19, true, "Too few replicas are in sync to accept the write."),
+  NOT_ENOUGH_REPLICAS(
+      19, true, "The partition has fewer in-sync replicas than min.insync.replicas."),
   NOT_ENOUGH_REPLICAS_AFTER_APPEND(
       20, true, "The write is in the log, but too few replicas are in sync."),
   INVALID_REQUIRED_ACKS(21, false, "The number of required acknowledgements is not -1, 0 or 1."),

@@ -50,7 +50,11 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
           "it speaks plaintext, and this listener TLS; clients need security.protocol=SSL or"
               + " SASL_SSL";
       case ClosedChannelException _ -> "it closed the connection during the handshake";
-      case SSLException e when e.getCause() != null -> e.getMessage() + ": " + e.getCause();
+      case SSLException e
+          when e.getCause() != null
+              && !String.valueOf(e.getMessage())
+                  .contains(String.valueOf(e.getCause().getMessage())) ->
+          e.getMessage() + ": " + e.getCause();
       default -> String.valueOf(cause.getMessage());
     };
   }

@@ -51,6 +51,34 @@ record AclActions(Console console, AclAdmin admin) {
             admin.create(missing.stream().map(entry -> creation(target, entry)).toList());
           }
         });
+    likelyMistakes(wanted).forEach(it -> console.err().println("WARNING: " + it));
+  }
+
+  /** Kafka accepts these ACLs too, although they hardly ever match a request. */
+  private static Set<String> likelyMistakes(Map<Target, Set<Entry>> acls) {
+    Set<String> warnings = new LinkedHashSet<>();
+    acls.forEach(
+        (target, entries) -> {
+          if (target.name().contains("*")
+              && (target.name().length() > 1 || target.kind() != PatternKind.LITERAL)) {
+            warnings.add(
+                "the * in '%s' is not a wildcard. To match a prefix, leave out the * and use --resource-pattern-type prefixed. To match all names, use the literal name '*'."
+                    .formatted(target.name()));
+          }
+          for (Entry entry : entries) {
+            if (entry.principal().matches("(?!User:)(?i)user:.*")) {
+              warnings.add(
+                  "principals are case-sensitive, so %s is not %s."
+                      .formatted(entry.principal(), "User" + entry.principal().substring(4)));
+            }
+            if (!entry.host().matches("\\*|[\\d./]+|.*:.*")) {
+              warnings.add(
+                  "the host %s matches no client. Use an IP address, a network such as 10.0.0.0/8, or '*'."
+                      .formatted(entry.host()));
+            }
+          }
+        });
+    return warnings;
   }
 
   void remove(Map<Target, Set<Entry>> wanted, boolean force) {
@@ -63,12 +91,20 @@ record AclActions(Console console, AclAdmin admin) {
                   : "Are you sure you want to remove ACLs: %s %s from resource filter `%s`? (y/n)"
                       .formatted(NEW_LINE, lines(entries), target);
           if (force || isConfirmed(question)) {
-            admin.delete(
-                entries.isEmpty()
-                    ? List.of(anyEntryOf(target))
-                    : entries.stream()
-                        .map(entry -> AclAdmin.filterOf(creation(target, entry)))
-                        .toList());
+            int removed =
+                admin.deleteAndCount(
+                    entries.isEmpty()
+                        ? List.of(anyEntryOf(target))
+                        : entries.stream()
+                            .map(entry -> AclAdmin.filterOf(creation(target, entry)))
+                            .toList());
+            if (removed == 0) {
+              console
+                  .err()
+                  .printf(
+                      "WARNING: no ACL matched, so nothing was removed from `%s`. The principal, host and --operation (default: All) must be exactly those that --list shows.%n",
+                      target);
+            }
           }
         });
   }

@@ -113,6 +113,12 @@ public final class ConfigsCommand implements Callable<Integer> {
       quotas.alter(chosen, changes);
     }
     printDone(first);
+    if (first.type() == EntityType.USERS && String.valueOf(first.name()).startsWith("User:")) {
+      console
+          .err()
+          .println(
+              "WARNING: 'User:' was taken as part of the user's name. Only ACLs need that prefix.");
+    }
   }
 
   /** Deleting an unknown config succeeds, which would hide a typing error. */

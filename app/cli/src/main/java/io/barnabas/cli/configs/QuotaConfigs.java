@@ -11,6 +11,7 @@ import io.barnabas.protocol.message.DescribeClientQuotasResponse.EntryData;
 import java.io.PrintStream;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
@@ -49,6 +50,10 @@ record QuotaConfigs(QuotaAdmin admin) {
 
   private static OpData change(ConfigChange change) {
     String value = change.value();
+    if (change.name().toLowerCase(Locale.ROOT).matches(".*(password|scram).*")) {
+      throw new UsageException(
+          "to set a password, name only a user, and write --add-config 'SCRAM-SHA-512=[password=...]'");
+    }
     OpData wanted = new OpData().key(change.name()).remove(value == null);
     try {
       return value == null ? wanted : wanted.value(Double.parseDouble(value));

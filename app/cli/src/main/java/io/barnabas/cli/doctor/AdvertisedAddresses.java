@@ -31,6 +31,15 @@ record AdvertisedAddresses(Cluster cluster, ClusterFaults faults) {
       return Finding.fault(
           told + ", which is each client's own machine." + remedy + " that clients can reach.");
     }
+    for (Node other : cluster.view().nodes().values()) {
+      if (other.id() != node.id() && other.address().equals(node.address())) {
+        return Finding.fault(
+            told
+                + ", and so does broker "
+                + other.id()
+                + ". Give each broker its own address in advertised.listeners.");
+      }
+    }
     try {
       String clusterId =
           cluster

@@ -376,11 +376,15 @@ public final class RestoreCommand implements Runnable {
       int id = Integer.parseInt(parts[0]);
       places.put(id, new ReplicaSpread.Place(id, parts.length == 2 ? parts[1] : null));
     }
+    String role = server.cluster().isBroker() ? "one of them" : "not a broker";
     refuse(
         places.isEmpty()
             || places.containsKey(server.nodeId()) != server.cluster().isBroker()
             || (server.cluster().isAlone() && places.size() > 1),
-        "--brokers must name exactly the brokers of the cluster of node " + server.nodeId());
+        "--brokers takes the ids of all brokers of the new cluster, such as 1,2,3. This node has node.id=%d, and is %s"
+            .formatted(
+                server.nodeId(),
+                server.cluster().isAlone() ? "configured as the only broker" : role));
     return List.copyOf(places.values());
   }
 

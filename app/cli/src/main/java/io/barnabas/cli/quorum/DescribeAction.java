@@ -4,6 +4,7 @@ import static io.barnabas.cli.OptionChecks.refuse;
 
 import io.barnabas.cli.Console;
 import io.barnabas.cli.TextTable;
+import io.barnabas.client.ServerErrorException;
 import io.barnabas.console.cluster.QuorumProbe;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeQuorumRequest;
@@ -58,9 +59,19 @@ public final class DescribeAction implements Runnable {
     return QuorumProbe.request();
   }
 
+  /** Throws for any error that does not mean "not the leader". */
   private static boolean isOfLeader(DescribeQuorumResponse answer) {
-    return answer.errorCode() == ErrorCode.NONE.code()
-        && partition(answer).errorCode() == ErrorCode.NONE.code();
+    short code =
+        answer.errorCode() == ErrorCode.NONE.code()
+            ? partition(answer).errorCode()
+            : answer.errorCode();
+    return switch (ServerErrorException.codeOf(code)) {
+      case NONE -> true;
+      case NOT_LEADER_OR_FOLLOWER, NOT_CONTROLLER, REQUEST_TIMED_OUT -> false;
+      default ->
+          throw ServerErrorException.of(
+              code, ServerErrorException.explain(code, "DESCRIBE", "the cluster"));
+    };
   }
 
   private static DescribeQuorumResponse.PartitionData partition(DescribeQuorumResponse answer) {
@@ -84,7 +95,7 @@ public final class DescribeAction implements Runnable {
     boolean areTimesKnown =
         leader.lastCaughtUpTimestamp() >= 0 && last.lastCaughtUpTimestamp() >= 0;
     long lagMs = areTimesKnown ? leader.lastCaughtUpTimestamp() - last.lastCaughtUpTimestamp() : -1;
-    line("ClusterId", clusterId());
+    line("ClusterId", quorum.connection.clusterId(quorum.config));
     line("LeaderId", partition.leaderId());
     line("LeaderEpoch", partition.leaderEpoch());
     line("HighWatermark", partition.highWatermark());
@@ -96,13 +107,6 @@ public final class DescribeAction implements Runnable {
 
   private void line(String name, Object value) {
     console.out().println((name + ":").concat(" ".repeat(24 - name.length() - 1)) + value);
-  }
-
-  private String clusterId() {
-    return quorum
-        .connection
-        .describeCluster(it -> it.errorCode() == ErrorCode.NONE.code(), quorum.config)
-        .clusterId();
   }
 
   private static String nodes(DescribeQuorumResponse answer, List<ReplicaState> replicas) {

@@ -8,7 +8,6 @@ import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.message.UnregisterBrokerRequest;
 import io.barnabas.protocol.message.UnregisterBrokerResponse;
 import java.nio.file.Path;
@@ -73,9 +72,7 @@ public final class KafkaClusterCommand implements Callable<Integer> {
 
     @Override
     public void run() {
-      DescribeClusterResponse answer = connection.describeCluster(_ -> true, config);
-      ServerErrorException.check(answer.errorCode(), answer.errorMessage());
-      console.out().println("Cluster ID: " + answer.clusterId());
+      console.out().println("Cluster ID: " + connection.clusterId(config));
     }
   }
 

@@ -7,6 +7,7 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.channel.RequestTimeoutException;
 import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.DescribeClusterRequest;
@@ -47,7 +48,11 @@ final class NodeConnection {
    */
   <R extends Message> R ask(
       Message request, Class<R> answerType, Predicate<R> isAnswer, @Nullable Path config) {
-    ClientException failure = new ClientException("no controller leads at the moment");
+    ClientException failure =
+        new ClientException(
+            isOfControllers()
+                ? "none of these controllers is the active one. List all controllers in --bootstrap-controller, and check that a majority of them is running"
+                : "there is no active controller. Check that a majority of the controllers is running");
     for (String address : addresses().split(",", -1)) {
       try (Cluster node = ClientSettings.cluster(address, config)) {
         R answer = node.askAny(request, answerType);
@@ -55,7 +60,11 @@ final class NodeConnection {
           return answer;
         }
       } catch (ClientException e) {
-        failure = e;
+        failure =
+            e.getCause() instanceof RequestTimeoutException
+                ? new ClientException(
+                    e.getMessage() + ". Check that a majority of the controllers is running", e)
+                : e;
       }
     }
     throw failure;
@@ -84,18 +93,24 @@ final class NodeConnection {
     }
   }
 
-  /** Describes the cluster by the kind of nodes that are named. */
-  DescribeClusterResponse describeCluster(
-      Predicate<DescribeClusterResponse> isAnswer, @Nullable Path config) {
-    return ask(describing(), DescribeClusterResponse.class, isAnswer, config);
+  String clusterId(@Nullable Path config) {
+    return describe(describing(), config).clusterId();
+  }
+
+  private DescribeClusterResponse describe(DescribeClusterRequest request, @Nullable Path config) {
+    return ask(
+        request,
+        DescribeClusterResponse.class,
+        it -> {
+          ServerErrorException.check(it.errorCode(), it.errorMessage());
+          return true;
+        },
+        config);
   }
 
   /** The nodes of the kind that is named, by id. */
   List<DescribeClusterBroker> nodes(boolean withFenced, @Nullable Path config) {
-    var request = describing().includeFencedBrokers(withFenced);
-    DescribeClusterResponse answer = ask(request, DescribeClusterResponse.class, _ -> true, config);
-    ServerErrorException.check(answer.errorCode(), answer.errorMessage());
-    return answer.brokers().stream()
+    return describe(describing().includeFencedBrokers(withFenced), config).brokers().stream()
         .sorted(Comparator.comparingInt(DescribeClusterBroker::brokerId))
         .toList();
   }

@@ -164,6 +164,11 @@ final class FormatCommand implements Callable<Integer> {
         && !joins
         && InitialControllers.knowsNoOther(server)) {
       directories.begin(records);
+    } else if (!joins && cluster.isController() && !InitialControllers.knowsNoOther(server)) {
+      console
+          .err()
+          .println(
+              "WARNING: this controller will wait to join an existing quorum, as with --no-initial-controllers. To start a new cluster instead, empty the directories that are formatted now, and format them again with --standalone (on one controller only) or --initial-controllers.");
     }
   }
 

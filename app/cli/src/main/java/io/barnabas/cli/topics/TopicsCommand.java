@@ -178,7 +178,13 @@ public final class TopicsCommand implements Callable<Integer> {
     List<String> topics = chosenTopics(cluster);
     String asked = options.topicId == null ? options.topic : options.topicId;
     if (topics.isEmpty() && asked != null && !options.ifExists) {
-      throw new ClientException("Topic '" + asked + "' does not exist as expected");
+      var security = cluster.config().security();
+      boolean isSecured = security.credentials().isPresent() || security.tls().isPresent();
+      throw new ClientException(
+          "Topic '"
+              + asked
+              + "' does not exist as expected"
+              + (isSecured ? ", or the user lacks the permission DESCRIBE on it" : ""));
     }
     return topics;
   }

@@ -137,6 +137,17 @@ class ClusterMirrorsTest {
   }
 
   @Test
+  void aMisspeltTopicIsCorrectedByRepeatingTheCreation() {
+    write(source, "typo.a", 1);
+    assertThat(fails("typo --create --topics tpyo.a" + from(source))).contains("tpyo.a");
+    assertThat(does("typo --create --topics typo.a" + from(source)))
+        .contains("Mirroring: typo.a")
+        .doesNotContain("tpyo");
+    assertThat(fails("typo --create --topics typo.b" + from(source)))
+        .contains("other settings", "--alter");
+  }
+
+  @Test
   void anOpenTransactionHoldsACutoverBackAndAFailoverReportsIt() {
     try (Barnabas _ = openTransaction("t.a")) {
       does("t --create --topics t.a" + from(source));

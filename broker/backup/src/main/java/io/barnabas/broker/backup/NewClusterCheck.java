@@ -81,7 +81,7 @@ record NewClusterCheck(CurrentImage current) {
             () -> {
               if (isNew()) {
                 throw new InvalidConfigException(
-                    "This node's cluster has no data, but the bucket has a backup. Mount the missing disk, or bring the data back with bin/barnabas restore --config FILE --cluster-id NEW-ID, with --brokers for several nodes. To start a new cluster, give remote.storage.url an empty prefix");
+                    "This node's cluster has no data, but the bucket has a backup. Mount the missing disk, or bring the data back with bin/barnabas restore --config FILE --cluster-id NEW-ID, with --brokers for several nodes. To start a new cluster, give remote.storage.url an unused folder or prefix");
               }
             });
   }

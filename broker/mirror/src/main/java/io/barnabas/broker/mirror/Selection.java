@@ -171,6 +171,12 @@ final class Selection {
       return of(
           Severity.OMITTED, name, "the source has no such topic, or hides it from the link's user");
     }
+    if (origin.errorCode() == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()) {
+      return of(
+          Severity.OMITTED,
+          name,
+          "the source responds with TOPIC_AUTHORIZATION_FAILED. Check the name, and grant the link's user READ and DESCRIBE_CONFIGS on the topic");
+    }
     if (origin.errorCode() != ErrorCode.NONE.code()) {
       return of(
           Severity.OMITTED,

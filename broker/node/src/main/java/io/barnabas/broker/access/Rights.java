@@ -315,6 +315,11 @@ public final class Rights {
     return denial(operationOn(type), type, name);
   }
 
+  @Internal
+  public RefusedException clusterDenial() {
+    return denial(ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+  }
+
   /** What to tell who may not do something to a resource of a type. */
   public static RefusedException refusal(ResourceType type) {
     ErrorCode error =

@@ -26,9 +26,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Makes this broker known to the controller. To be used on the home shard. */
 final class BrokerIdentity {
+  private static final Logger log = LoggerFactory.getLogger(BrokerIdentity.class);
+
   /** Tells our registrations from Apache Kafka's, whose crash may take the ends of logs. */
   private static final FeatureRange JOURNAL =
       new FeatureRange("barnabas.journal", (short) 0, (short) 1);
@@ -80,6 +84,29 @@ final class BrokerIdentity {
     return Patience.of(config, home)
         .untilAnswered(
             () -> controller.submit(new Command.RegisterBroker(request)).thenApply(this::epochOf));
+  }
+
+  /** Only a warning, because Kafka in KRaft mode accepts a shared address too. */
+  void warnOfSharedAddress() {
+    var brokers = controller.image().brokers();
+    BrokerRegistration own = brokers.get(config.nodeId());
+    if (own == null) {
+      return;
+    }
+    for (BrokerRegistration other : brokers.values()) {
+      if (other.id() != own.id() && !other.isFenced()) {
+        own.endpoints().stream()
+            .filter(other.endpoints()::contains)
+            .forEach(
+                it ->
+                    log.warn(
+                        "Broker {} advertises {}:{} too, so clients of listener {} may reach the wrong broker. Give each broker its own address in advertised.listeners",
+                        other.id(),
+                        it.host(),
+                        it.port(),
+                        it.listener()));
+      }
+    }
   }
 
   /** What this broker says of itself. */

@@ -348,6 +348,7 @@ public final class ClusterMember {
             })
         .thenRun(() -> absent.start(local.new LateDirectories()))
         .thenRun(features::start)
+        .thenRun(identity::warnOfSharedAddress)
         .thenCompose(_ -> showInZooKeeper());
   }
 

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out which cluster a node joins, so that a new broker need not be told. */
 final class ExistingCluster {
@@ -118,7 +119,16 @@ final class ExistingCluster {
     ErrorCode error = ErrorCode.forCode(answer.errorCode());
     return error == ErrorCode.NONE
         ? CompletableFuture.completedStage(answer)
-        : CompletableFuture.failedStage(
-            new IOException("it answers " + error + "; is this node among its super.users?"));
+        : CompletableFuture.failedStage(new IOException(explain(error)));
+  }
+
+  private static String explain(@Nullable ErrorCode error) {
+    return switch (error) {
+      case MISMATCHED_ENDPOINT_TYPE ->
+          "that is a broker listener. controller.quorum.bootstrap.servers and controller.quorum.voters need the ports of the controller listeners";
+      case CLUSTER_AUTHORIZATION_FAILED ->
+          "the controller denies access. Add this node's user to super.users there";
+      case null, default -> "the controller responds with " + error;
+    };
   }
 }

@@ -40,7 +40,9 @@ public final class DescribeControllerHandler implements ApiHandler<DescribeClust
   public void handle(Call<DescribeClusterRequest> call) {
     if (!call.rights().allowOnCluster()) {
       call.answer(
-          new DescribeClusterResponse().errorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()));
+          new DescribeClusterResponse()
+              .errorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code())
+              .errorMessage(call.rights().clusterDenial().getMessage()));
       return;
     }
     if (call.request().endpointType() != CONTROLLERS) {

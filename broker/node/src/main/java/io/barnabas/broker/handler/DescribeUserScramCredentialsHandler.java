@@ -31,7 +31,7 @@ public final class DescribeUserScramCredentialsHandler
       call.answer(
           new DescribeUserScramCredentialsResponse()
               .errorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code())
-              .errorMessage(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.message()));
+              .errorMessage(call.rights().clusterDenial().getMessage()));
       return;
     }
     ScramUsers users = image.get().users();

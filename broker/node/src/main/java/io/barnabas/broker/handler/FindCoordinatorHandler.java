@@ -153,7 +153,14 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     ResourceType type = resourceType(call.request());
     RefusedException refusal =
         type == ResourceType.CLUSTER ? Rights.refusal(type) : call.rights().denial(type, key);
-    return refusal(key, refusal.error(), String.valueOf(refusal.getMessage()));
+    String alsoNeeded =
+        switch (type) {
+          case GROUP -> ". A consumer needs READ on its group.id, which includes DESCRIBE";
+          case TRANSACTIONAL_ID ->
+              ". A producer needs WRITE on its transactional.id, which includes DESCRIBE";
+          default -> "";
+        };
+    return refusal(key, refusal.error(), refusal.getMessage() + alsoNeeded);
   }
 
   private Coordinator find(ListenerView view, Call<FindCoordinatorRequest> call, String key) {

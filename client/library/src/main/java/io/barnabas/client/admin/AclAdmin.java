@@ -40,10 +40,19 @@ public final class AclAdmin {
   }
 
   public void delete(List<DeleteAclsFilter> filters) {
-    cluster
-        .askController(new DeleteAclsRequest().filters(filters), DeleteAclsResponse.class)
-        .filterResults()
-        .forEach(result -> ServerErrorException.check(result.errorCode(), result.errorMessage()));
+    deleteAndCount(filters);
+  }
+
+  /** Returns the number of ACLs that were deleted. */
+  @Internal
+  public int deleteAndCount(List<DeleteAclsFilter> filters) {
+    var results =
+        cluster
+            .askController(new DeleteAclsRequest().filters(filters), DeleteAclsResponse.class)
+            .filterResults();
+    results.forEach(
+        result -> ServerErrorException.check(result.errorCode(), result.errorMessage()));
+    return results.stream().mapToInt(result -> result.matchingAcls().size()).sum();
   }
 
   /** The filter with all parts of an ACL. */

@@ -35,6 +35,7 @@ public final class Topics {
   private final Shard shard;
   private final Brokers brokers;
   private final Retries retries;
+  private final StallWarning stall;
   private final boolean autoCreate;
   private final int maxAgeMs;
   private final Set<String> inUse = new TreeSet<>();
@@ -62,6 +63,7 @@ public final class Topics {
     this.shard = shard;
     this.brokers = brokers;
     this.retries = retries;
+    this.stall = new StallWarning(shard.clock());
     this.autoCreate = autoCreate;
     this.maxAgeMs = maxAgeMs;
   }
@@ -231,6 +233,7 @@ public final class Topics {
     for (TopicView topic : view.allTopics()) {
       if (topic.error() == ErrorCode.NONE) {
         topics.put(topic.name(), newest(topic, known.get(topic.name())));
+        warnIfOffline(topic);
       } else if (!topic.error().isRetriable()) {
         refused.put(topic.name(), refusalOf(topic));
       }
@@ -244,6 +247,18 @@ public final class Topics {
     }
   }
 
+  private void warnIfOffline(TopicView topic) {
+    for (PartitionView partition : topic.partitions()) {
+      if (!partition.hasLeader()) {
+        stall.onRetry(
+            () ->
+                "%s-%d has no leader. Check the brokers with its replicas: %s"
+                    .formatted(topic.name(), partition.index(), partition.replicas()));
+        return;
+      }
+    }
+  }
+
   private static ServerErrorException refusalOf(TopicView topic) {
     return ServerErrorException.ofTopic(
         topic.error(),
@@ -251,10 +266,12 @@ public final class Topics {
         "topic '%s': %s"
             .formatted(
                 topic.name(),
-                ServerErrorException.explain(
-                    topic.error().code(),
-                    "DESCRIBE",
-                    "this topic, or CREATE if it does not exist")));
+                topic.error() == ErrorCode.INVALID_REPLICATION_FACTOR
+                    ? "it can't be created automatically, because there are fewer brokers than default.replication.factor. Start more brokers, or create it with fewer replicas"
+                    : ServerErrorException.explain(
+                        topic.error().code(),
+                        "DESCRIBE",
+                        "this topic, or CREATE if it does not exist")));
   }
 
   /** A broker that is behind must not bring back a leader that has been replaced (KIP-320). */

@@ -80,7 +80,8 @@ public final class ConnectionException extends ClientException {
       case IOException e when isRefusal(e) ->
           new ConnectionException(
               e instanceof SSLException
-                  ? "the TLS handshake with %s failed: %s".formatted(address, detail(e))
+                  ? "the TLS handshake with %s failed: %s%s"
+                      .formatted(address, detail(e), tlsRemedy(e))
                   : "can't log in at %s. %s".formatted(address, detail(e)),
               e);
       case IOException e -> whileAsking(api, address, e);
@@ -88,6 +89,14 @@ public final class ConnectionException extends ClientException {
           new ClientException(
               "a %s request to %s failed: %s".formatted(api.apiName(), address, other), other);
     };
+  }
+
+  private static String tlsRemedy(IOException failure) {
+    return detail(failure)
+            .matches(
+                ".*Received fatal alert: (certificate_(required|unknown)|bad_certificate|unknown_ca).*")
+        ? ". The broker requires a client certificate from a CA that it trusts: check ssl.keystore.location"
+        : "";
   }
 
   /** Adds the likely cause if a broker has hung up before its first response. */
@@ -100,10 +109,14 @@ public final class ConnectionException extends ClientException {
     if (!hasHungUp || (security.tls().isPresent() && security.credentials().isPresent())) {
       return this;
     }
+    boolean isPlaintext = security.tls().isEmpty() && security.credentials().isEmpty();
     String withoutTls = security.credentials().isPresent() ? "TLS" : "TLS or SASL";
     return new ConnectionException(
-        "%s. This listener may need %s: set security.protocol, for a tool in the file of --command-config"
-            .formatted(getMessage(), security.tls().isPresent() ? "SASL" : withoutTls),
+        "%s. This listener may need %s: set security.protocol%s, for a tool in the file of --command-config"
+            .formatted(
+                getMessage(),
+                security.tls().isPresent() ? "SASL" : withoutTls,
+                isPlaintext ? "" : "=SASL_SSL"),
         (Exception) Objects.requireNonNull(getCause()));
   }
 

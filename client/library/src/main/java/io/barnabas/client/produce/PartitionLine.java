@@ -1,10 +1,12 @@
 package io.barnabas.client.produce;
 
+import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.record.RecordBatchBuilder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,7 @@ final class PartitionLine {
   private final PartitionQueue queue;
   private final ArrayDeque<Outstanding> unacknowledged = new ArrayDeque<>();
   private @Nullable ProducerIdentity identity;
+  private @Nullable ClientException lastFailure;
   private int nextSequence;
   private int underWay;
   private long sentBatches;
@@ -175,6 +178,7 @@ final class PartitionLine {
   /** The leader has the batch. */
   void acknowledge(Outstanding outstanding) {
     isKnownToLeader = true;
+    lastFailure = null;
     remove(outstanding);
   }
 
@@ -194,8 +198,14 @@ final class PartitionLine {
     }
   }
 
-  void pauseUntil(long timeNs) {
-    notBeforeNs = timeNs;
+  void backOff(long untilNs, ClientException failure) {
+    notBeforeNs = untilNs;
+    lastFailure = failure;
+  }
+
+  /** The latest retriable error since the last acknowledgement. */
+  Optional<ClientException> lastFailure() {
+    return Optional.ofNullable(lastFailure);
   }
 
   boolean isFirst(Outstanding outstanding) {

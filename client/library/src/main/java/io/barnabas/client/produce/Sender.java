@@ -5,6 +5,7 @@ import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Brokers;
 import io.barnabas.client.cluster.Retries;
+import io.barnabas.client.cluster.StallWarning;
 import io.barnabas.client.cluster.Topics;
 import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.group.Committer;
@@ -49,6 +50,7 @@ final class Sender {
   private final Identities identities;
   private final @Nullable Transactions transactions;
   private final DeadlineTimer timer;
+  private final StallWarning stall;
   private final Map<TopicPartition, PartitionLine> lines = new HashMap<>();
   private final SequencedSet<PartitionLine> active = new LinkedHashSet<>();
   private final Map<Integer, Integer> inFlight = new HashMap<>();
@@ -72,6 +74,7 @@ final class Sender {
     this.transactions =
         transactional == null ? null : new Transactions(transactional, brokers, retries);
     this.timer = new DeadlineTimer(shard, ignored -> pump());
+    this.stall = new StallWarning(shard.clock());
     topics.onNews(this::pumpSoon);
   }
 
@@ -334,9 +337,11 @@ final class Sender {
       return;
     }
     counters.retried.add(part.batch().recordCount());
+    stall.onRetry(() -> "can't write to " + part.line().partition() + ": " + failure.getMessage());
     topics.renew();
     part.line().repeat(part.outstanding());
-    part.line().pauseUntil(nowNs + TimeUnit.MILLISECONDS.toNanos(retries.pauseMs(failures)));
+    long pauseNs = TimeUnit.MILLISECONDS.toNanos(retries.pauseMs(failures));
+    part.line().backOff(nowNs + pauseNs, failure);
   }
 
   private void giveUp(
@@ -378,9 +383,10 @@ final class Sender {
         topics.leaderOf(line.partition()) < 0
             ? "the partition has no leader"
             : "its leader did not take it";
+    String last = line.lastFailure().map(it -> ". Last error: " + it.getMessage()).orElse("");
     return new ClientException(
         ClientException.Kind.TIMEOUT,
-        "%s within delivery.timeout.ms=%d".formatted(reason, config.delivery().timeoutMs()));
+        reason + " within delivery.timeout.ms=" + config.delivery().timeoutMs() + last);
   }
 
   /** Sends all there is at once; completes when it is known what became of it. */

@@ -210,7 +210,7 @@ class BatchProducerTest {
     broker.pass(39_000);
     assertThat(sent.isDone()).isFalse();
     broker.pass(2_000);
-    assertThat(sent.toFuture()).isCompletedExceptionally();
+    assertThat(sent.toFuture().exceptionNow()).hasMessageContaining("min.insync.replicas");
   }
 
   @Test

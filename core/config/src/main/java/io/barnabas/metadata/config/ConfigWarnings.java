@@ -98,6 +98,10 @@ final class ConfigWarnings {
     if (properties.containsKey("listeners") && properties.containsKey("port")) {
       warnings.add("port has no effect beside listeners=" + properties.get("listeners"));
     }
+    if (properties.getOrDefault("super.users", "").matches(".*[^;\\s]\\s*[,\\s]\\s*User:.*")) {
+      warnings.add(
+          "super.users needs semicolons between its users, as in User:a;User:b. A comma or space is part of a user's name");
+    }
     Matcher wildcard = WILDCARD_HOST.matcher(properties.getOrDefault("advertised.listeners", ""));
     if (wildcard.find()) {
       warnings.add(

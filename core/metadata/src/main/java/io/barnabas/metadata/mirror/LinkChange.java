@@ -79,7 +79,7 @@ public final class LinkChange {
       if (!wanted.equals(before)) {
         throw new RefusedException(
             ErrorCode.DUPLICATE_RESOURCE,
-            "The mirror " + name + " exists with other settings: alter it.");
+            "The mirror " + name + " exists with other settings. Change it with --alter.");
       }
       return List.of();
     }

@@ -108,6 +108,11 @@ public final class NameFilter implements Predicate<String> {
 
   private static RefusedException invalid(String text, String why) {
     return new RefusedException(
-        ErrorCode.INVALID_CONFIG, "Invalid regular expression (" + why + "): " + text);
+        ErrorCode.INVALID_CONFIG,
+        "Invalid regular expression ("
+            + why
+            + "): "
+            + text
+            + (text.startsWith("*") ? ". To match any characters, write .* instead of *" : ""));
   }
 }

@@ -5,7 +5,7 @@ public final class NotLeaderException extends MetadataStoreException {
   public NotLeaderException(int epoch, int currentEpoch) {
     super(
         epoch == currentEpoch
-            ? "There is no active controller"
+            ? "There is no active controller. Check that a majority of the controllers, or of the ZooKeeper servers, is running"
             : "Epoch " + epoch + " has ended; the current one is " + currentEpoch);
   }
 }

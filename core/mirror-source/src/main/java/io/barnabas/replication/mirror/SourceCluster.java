@@ -167,8 +167,7 @@ public final class SourceCluster {
                         CompletableFuture.failedStage(
                             failure instanceof MisroutedException other
                                 ? otherCluster(other.foundClusterId())
-                                : new IOException(
-                                    SourceLink.describe(address, failure), failure))));
+                                : new IOException(link.explain(address, failure), failure))));
   }
 
   private static <R> CompletionStage<R> failed(String why) {

@@ -28,7 +28,15 @@ record ServedVersions(Map<Short, Range> ranges) {
   short highestCommon(ApiKey api, short highestKnown) throws ProtocolException {
     Range range = ranges.get(api.id());
     if (range == null) {
-      throw new ProtocolException("The other side does not serve " + api.apiName());
+      boolean isController =
+          ranges.containsKey(ApiKey.BROKER_HEARTBEAT.id())
+              && !ranges.containsKey(ApiKey.METADATA.id());
+      throw new ProtocolException(
+          "The other side does not serve "
+              + api.apiName()
+              + (isController && api == ApiKey.METADATA
+                  ? ", because this port is a controller listener. Use the port of a broker listener"
+                  : ""));
     }
     short version = (short) Math.min(range.highest, highestKnown);
     if (version < Math.max(range.lowest, api.lowestVersion())) {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import javax.security.auth.x500.X500Principal;
 
 /**
  * Leaves every decision to the JDK's trust manager, and rewords its two commonest refusals of a
@@ -34,15 +35,23 @@ final class ExplainingTrustManager extends X509ExtendedTrustManager {
         .toArray(TrustManager[]::new);
   }
 
-  private static CertificateException explain(
+  private CertificateException explain(
       CertificateException refusal, X509Certificate[] chain, String host)
       throws CertificateException {
     if (refusal.getCause() instanceof CertPathBuilderException
         || (refusal.getCause() instanceof CertPathValidatorException invalid
             && invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR)) {
+      X500Principal issuer = chain[chain.length - 1].getIssuerX500Principal();
+      if (Stream.of(getAcceptedIssuers())
+          .anyMatch(it -> it.getSubjectX500Principal().equals(issuer))) {
+        return new CertificateException(
+            "the certificate is issued by %s, but ssl.truststore.location has a different authority of that name. Both sides need the same CA certificate"
+                .formatted(issuer),
+            refusal);
+      }
       return new CertificateException(
           "the certificate is issued by %s, which is not trusted. Set ssl.truststore.location to a trust store with that authority"
-              .formatted(chain[chain.length - 1].getIssuerX500Principal()),
+              .formatted(issuer),
           refusal);
     }
     if (String.valueOf(refusal.getMessage()).matches("No (subject alternative|name matching).*")) {

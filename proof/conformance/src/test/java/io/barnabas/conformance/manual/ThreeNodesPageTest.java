@@ -2,6 +2,7 @@ package io.barnabas.conformance.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.conformance.archive.Job;
 import io.barnabas.conformance.archive.ManualPageRunner;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.group.Eventually;
@@ -48,6 +49,70 @@ class ThreeNodesPageTest {
       assertThat(first.type("--from-beginning")).contains("first order\n", "second order\n");
       assertThat(first.untyped()).isEmpty();
     }
+  }
+
+  @Test
+  void mistakesAndOutagesAreExplained() throws IOException {
+    try (ManualPageRunner first = machine(1);
+        ManualPageRunner second = machine(2)) {
+      assertThat(
+              run(
+                  first,
+                  0,
+                  "kafka-storage.sh format --cluster-id a --config config/server.properties"))
+          .contains("WARNING", "--standalone");
+      Files.move(folder.resolve("kafka1/data"), folder.resolve("kafka1/old"));
+      assertThat(first.type("format")).doesNotContain("WARNING");
+      first.type("kafka-server-start.sh");
+      first.awaitReady();
+      assertThat(run(first, 1, "kafka-topics.sh --list --bootstrap-server kafka1:9093"))
+          .contains("controller listener");
+      assertThat(produce(first, "auto")).contains("default.replication.factor");
+
+      Job misdirected =
+          start(
+              second,
+              "controller.quorum.bootstrap.servers=kafka1:9092 --override initial.broker.registration.timeout.ms=5000");
+      assertThat(misdirected.awaitExit(1))
+          .contains("that is a broker listener")
+          .doesNotContain("super.users");
+
+      start(second, "advertised.listeners=PLAINTEXT://127.0.0.1:" + firstPort)
+          .awaitOutput("Broker 1 advertises");
+      assertThat(run(first, 1, "barnabas doctor --bootstrap-server kafka1:9092"))
+          .contains("and so does broker 2");
+      String create = "kafka-topics.sh --bootstrap-server kafka1:9092 --create --topic ";
+      run(first, 0, create + "both --replica-assignment 1:2");
+      run(first, 0, create + "offline --replica-assignment 2");
+      second.stopBrokers();
+
+      assertThat(produce(first, "both"))
+          .containsPattern("Still trying: .*both-0.*min.insync.replicas");
+      assertThat(produce(first, "offline")).contains("Still trying: offline-0 has no leader");
+      // The warning must go to stderr, because scripts read the records from stdout.
+      try (Job consumer =
+          first.beginWithPlaces(
+              "bin/kafka-console-consumer.sh --bootstrap-server kafka1:9092 --topic offline --partition 0 >/dev/null")) {
+        consumer.awaitOutput("Still trying: offline-0 has no leader");
+      }
+    }
+  }
+
+  /** Starts a node that does not become a voter, so the quorum survives its shutdown. */
+  private static Job start(ManualPageRunner page, String setting) {
+    return page.beginWithPlaces(
+        "bin/kafka-server-start.sh config/server.properties --override controller.quorum.auto.join.enable=false --override "
+            + setting);
+  }
+
+  private static String produce(ManualPageRunner page, String topic) {
+    String producer =
+        "bin/kafka-console-producer.sh --bootstrap-server kafka1:9092 --command-property delivery.timeout.ms=8000 --command-property request.timeout.ms=2000";
+    return page.beginWithPlaces("echo x | " + producer + " --topic " + topic).awaitExit(1);
+  }
+
+  private static String run(ManualPageRunner page, int exitCode, String command) {
+    return page.beginWithPlaces("bin/" + command).awaitExit(exitCode);
   }
 
   private static String voters(ManualPageRunner page) {

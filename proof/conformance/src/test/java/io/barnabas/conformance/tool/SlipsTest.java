@@ -12,8 +12,10 @@ import io.barnabas.cli.dump.DumpLogCommand;
 import io.barnabas.cli.front.BarnabasCommand;
 import io.barnabas.cli.groups.ConsumerGroupsCommand;
 import io.barnabas.cli.logdirs.LogDirsCommand;
+import io.barnabas.cli.mirrors.ClusterMirrorsCommand;
 import io.barnabas.cli.offsets.GetOffsetsCommand;
 import io.barnabas.cli.producer.ConsoleProducerCommand;
+import io.barnabas.cli.quorum.MetadataQuorumCommand;
 import io.barnabas.cli.reassign.ReassignPartitionsCommand;
 import io.barnabas.cli.records.DeleteRecordsCommand;
 import io.barnabas.cli.storage.StorageCommand;
@@ -70,6 +72,7 @@ class SlipsTest {
       Map.ofEntries(
           Map.entry("barnabas", BarnabasCommand::create),
           Map.entry("kafka-acls.sh", AclsCommand::new),
+          Map.entry("kafka-cluster-mirrors.sh", ClusterMirrorsCommand::new),
           Map.entry("kafka-configs.sh", ConfigsCommand::new),
           Map.entry("kafka-console-consumer.sh", ConsoleConsumerCommand::new),
           Map.entry("kafka-console-producer.sh", ConsoleProducerCommand::new),
@@ -78,6 +81,7 @@ class SlipsTest {
           Map.entry("kafka-dump-log.sh", DumpLogCommand::new),
           Map.entry("kafka-get-offsets.sh", GetOffsetsCommand::new),
           Map.entry("kafka-log-dirs.sh", LogDirsCommand::new),
+          Map.entry("kafka-metadata-quorum.sh", MetadataQuorumCommand::create),
           Map.entry("kafka-reassign-partitions.sh", ReassignPartitionsCommand::new),
           Map.entry("kafka-storage.sh", StorageCommand::create),
           Map.entry("kafka-topics.sh", TopicsCommand::new));
@@ -103,6 +107,9 @@ class SlipsTest {
         "{login}", "security.protocol=SASL_PLAINTEXT&sasl.mechanism=PLAIN&{jaas}password=pw;");
     variables.put("{jaas}", "sasl.jaas.config=" + MODULE + "username=ann ");
     variables.put("{ca}", file(ca.identity().certificatePem()));
+    variables.put(
+        "{namesake}",
+        file(Authority.create("CN=Shop CA", from, Duration.ofDays(1)).identity().certificatePem()));
     Stream.of("{sasl}", "{tls}", "{down}")
         .forEach(it -> variables.put(it, "127.0.0.1:" + Ports.free()));
     variables.put("{console}", "127.0.0.1:{port}");
@@ -115,6 +122,9 @@ class SlipsTest {
                     settings.configs().get("listeners")
                         + expand(",SASL_PLAINTEXT://{sasl},SSL://{tls}"))
                 .without("advertised.listeners")
+                .with("ssl.client.auth", "required")
+                .with("ssl.truststore.type", "PEM")
+                .with("ssl.truststore.location", expand("{ca}"))
                 .with("ssl.keystore.type", "PEM")
                 .with("ssl.keystore.location", file(identity.keyPem() + identity.certificatePem()))
                 .with("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256")

@@ -91,7 +91,10 @@ public record MirrorRequests(
 
   private static void requireAllowed(Rights rights) {
     if (!areAllowed(rights)) {
-      throw Rights.refusal(ResourceType.CLUSTER);
+      throw rights.operationOn(ResourceType.CLUSTER) == Operation.ALTER_CONFIGS
+              && !rights.coverCluster(TO_COPY_TOPICS)
+          ? rights.denial(TO_COPY_TOPICS, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)
+          : rights.clusterDenial();
     }
   }
 

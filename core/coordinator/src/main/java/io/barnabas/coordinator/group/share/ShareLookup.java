@@ -20,7 +20,9 @@ record ShareLookup(GroupProtocol.Host host) {
         ErrorCode.GROUP_ID_NOT_FOUND,
         isFree(groupId)
             ? "there is no share group " + groupId
-            : "group " + groupId + " is not a share group");
+            : "group "
+                + groupId
+                + " is not a share group, but a group of another type. Use another group id");
   }
 
   /**
