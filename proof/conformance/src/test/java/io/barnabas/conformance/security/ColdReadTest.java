@@ -84,14 +84,22 @@ class ColdReadTest {
   @ParameterizedTest
   @EnumSource(names = {"PLAINTEXT", "SSL"})
   void freshDataIsCachedAndColdDataIsCachedByItsFirstReader(Protocol protocol) throws Exception {
-    String topic = filledTopic();
-    assertThat(cachedShare(segmentOf(topic))).isEqualTo(1);
-    consume(protocol, topic);
+    double fresh = 0;
+    double reread = 0;
+    // A kernel with proactive reclaim (DAMON) may evict any page at any time. A broker that
+    // bypasses
+    // the page cache fails every attempt.
+    for (int attempt = 0; attempt < 3 && !(fresh == 1 && reread > 0.9); attempt++) {
+      String topic = filledTopic();
+      fresh = cachedShare(segmentOf(topic));
+      consume(protocol, topic);
+      evict(segmentOf(topic));
+      consume(protocol, topic);
+      reread = cachedShare(segmentOf(topic));
+    }
 
-    evict(segmentOf(topic));
-    consume(protocol, topic);
-
-    assertThat(cachedShare(segmentOf(topic))).isGreaterThan(0.9);
+    assertThat(fresh).isEqualTo(1);
+    assertThat(reread).isGreaterThan(0.9);
   }
 
   /** How a byte goes bad after it was verified. */
