@@ -77,7 +77,7 @@ class PlantedDifferencesTest {
         "ShareFetch responses.partitions.records"),
     A_REJECTED_RECORD_IS_DELIVERED_AGAIN(
         "core/coordinator",
-        "coordinator/share/delivery/Settlement",
+        "coordinator/share/delivery/AcquiredRecordTransitions",
         "giveUp(span, Span.State.REJECTED)",
         "retry(span)",
         "ShareFetch responses");
