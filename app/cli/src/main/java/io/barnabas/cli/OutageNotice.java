@@ -6,13 +6,12 @@ import io.barnabas.client.network.ConnectionException;
 import io.barnabas.environment.Internal;
 
 /**
- * Prints why a producer is waiting while no broker is reachable. The producer itself reports only
- * its final timeout.
+ * Reports an unreachable cluster when a producer tool starts, even before it has a record to send.
+ * The client library reports later outages.
  */
 @Internal
 public final class OutageNotice implements AutoCloseable {
   private static final long CHECK_MS = 500;
-  private static final long PAUSE_MS = 10_000;
   private final Thread watcher;
 
   public OutageNotice(Cluster cluster, Console console) {
@@ -21,20 +20,12 @@ public final class OutageNotice implements AutoCloseable {
   }
 
   private static void watch(Cluster cluster, Console console) {
-    boolean isReported = false;
     try {
       Thread.sleep(CHECK_MS);
-      while (true) {
-        try {
-          cluster.refresh();
-          isReported = false;
-        } catch (ClientException e) {
-          if (!isReported && e instanceof ConnectionException && e.isRetriable()) {
-            console.err().println("Still trying: " + e.getMessage());
-            isReported = true;
-          }
-        }
-        Thread.sleep(PAUSE_MS);
+      cluster.refresh();
+    } catch (ClientException e) {
+      if (e instanceof ConnectionException && e.isRetriable()) {
+        console.err().println("Still trying: " + e.getMessage());
       }
     } catch (InterruptedException _) {
       // The tool has finished.

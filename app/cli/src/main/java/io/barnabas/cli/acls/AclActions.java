@@ -71,9 +71,9 @@ record AclActions(Console console, AclAdmin admin) {
                   "principals are case-sensitive, so %s is not %s."
                       .formatted(entry.principal(), "User" + entry.principal().substring(4)));
             }
-            if (!entry.host().matches("\\*|[\\d./]+|.*:.*")) {
+            if (!entry.host().matches("\\*|[\\d./]+|.*:.*:.*")) {
               warnings.add(
-                  "the host %s matches no client. Use an IP address, a network such as 10.0.0.0/8, or '*'."
+                  "the host %s matches no client. Use an IP address without a port, a network such as 10.0.0.0/8, or '*'."
                       .formatted(entry.host()));
             }
           }
@@ -82,6 +82,7 @@ record AclActions(Console console, AclAdmin admin) {
   }
 
   void remove(Map<Target, Set<Entry>> wanted, boolean force) {
+    Scanner answers = new Scanner(console.in(), StandardCharsets.UTF_8);
     wanted.forEach(
         (target, entries) -> {
           String question =
@@ -90,7 +91,7 @@ record AclActions(Console console, AclAdmin admin) {
                       .formatted(target)
                   : "Are you sure you want to remove ACLs: %s %s from resource filter `%s`? (y/n)"
                       .formatted(NEW_LINE, lines(entries), target);
-          if (force || isConfirmed(question)) {
+          if (force || isConfirmed(question, answers)) {
             int removed =
                 admin.deleteAndCount(
                     entries.isEmpty()
@@ -102,18 +103,24 @@ record AclActions(Console console, AclAdmin admin) {
               console
                   .err()
                   .printf(
-                      "WARNING: no ACL matched, so nothing was removed from `%s`. The principal, host and --operation (default: All) must be exactly those that --list shows.%n",
+                      "WARNING: no ACL matched, so nothing was removed from `%s`. Compare with --list: the name, principal, host, --operation (default: All) and --resource-pattern-type (default: literal) must all match.%n",
                       target);
             }
           }
         });
   }
 
-  private boolean isConfirmed(String question) {
+  private boolean isConfirmed(String question, Scanner answers) {
     console.out().println(question);
     console.out().flush();
-    Scanner answers = new Scanner(console.in(), StandardCharsets.UTF_8);
-    return answers.hasNextLine() && answers.nextLine().trim().toLowerCase(Locale.ROOT).equals("y");
+    if (!answers.hasNextLine()) {
+      console
+          .err()
+          .println(
+              "WARNING: there was no answer, so these ACLs were not removed. In a script, add --force.");
+      return false;
+    }
+    return answers.nextLine().trim().toLowerCase(Locale.ROOT).equals("y");
   }
 
   /**

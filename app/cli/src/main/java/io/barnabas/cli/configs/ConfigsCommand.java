@@ -113,7 +113,9 @@ public final class ConfigsCommand implements Callable<Integer> {
       quotas.alter(chosen, changes);
     }
     printDone(first);
-    if (first.type() == EntityType.USERS && String.valueOf(first.name()).startsWith("User:")) {
+    if (first.type() == EntityType.USERS
+        && String.valueOf(first.name()).startsWith("User:")
+        && changes.stream().anyMatch(it -> it.value() != null)) {
       console
           .err()
           .println(

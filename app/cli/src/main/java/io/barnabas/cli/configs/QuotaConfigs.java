@@ -52,7 +52,7 @@ record QuotaConfigs(QuotaAdmin admin) {
     String value = change.value();
     if (change.name().toLowerCase(Locale.ROOT).matches(".*(password|scram).*")) {
       throw new UsageException(
-          "to set a password, name only a user, and write --add-config 'SCRAM-SHA-512=[password=...]'");
+          "for a password, name only a user. Then write --add-config 'SCRAM-SHA-512=[password=...]' or --delete-config SCRAM-SHA-512");
     }
     OpData wanted = new OpData().key(change.name()).remove(value == null);
     try {

@@ -28,7 +28,6 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -46,11 +45,12 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, CommandPolle
       throw new UsageException(
           "--create needs the source's bootstrap.servers, in --mirror-config FILE or by --config");
     }
-
+    // If the link exists but never reached its source, replace its settings: users fix a wrong
+    // address or password and rerun --create.
     admin.run(
         link,
         find()
-            .filter(it -> isCorrectedBy(it, settings))
+            .filter(it -> it.sourceClusterId().isEmpty())
             .<MirrorCommand>map(
                 it ->
                     new MirrorCommand.Alter(
@@ -62,18 +62,6 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, CommandPolle
             .orElse(new MirrorCommand.Create(settings)));
     awaitContact();
     awaitCopying(topicsIn(settings).filter());
-  }
-
-  /**
-   * Users fix a wrong address, password or topic name, and rerun --create. That may replace the
-   * settings of a link that never reached its source, or found no topic there.
-   */
-  private boolean isCorrectedBy(LinkDescription existing, Map<String, String> settings) {
-    String servers = LinkSettings.BOOTSTRAP_SERVERS;
-    return existing.sourceClusterId().isEmpty()
-        || (settings.containsKey(LinkSettings.TOPICS_INCLUDE)
-            && Objects.equals(settings.get(servers), existing.settings().get(servers))
-            && admin.status(link).topics().isEmpty());
   }
 
   void alter(Map<String, String> settings, List<String> deleted) {

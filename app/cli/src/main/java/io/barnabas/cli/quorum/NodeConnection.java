@@ -5,6 +5,7 @@ import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
+import io.barnabas.client.network.ConnectionException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.RequestTimeoutException;
@@ -48,17 +49,20 @@ final class NodeConnection {
    */
   <R extends Message> R ask(
       Message request, Class<R> answerType, Predicate<R> isAnswer, @Nullable Path config) {
-    ClientException failure =
+    ClientException noLeader =
         new ClientException(
             isOfControllers()
-                ? "none of these controllers is the active one. List all controllers in --bootstrap-controller, and check that a majority of them is running"
+                ? "none of the controllers that responded is the active one. List all controllers in --bootstrap-controller, and check that a majority of them is running"
                 : "there is no active controller. Check that a majority of the controllers is running");
+    ClientException failure = noLeader;
+    boolean hasAnyAnswered = false;
     for (String address : addresses().split(",", -1)) {
       try (Cluster node = ClientSettings.cluster(address, config)) {
         R answer = node.askAny(request, answerType);
         if (isAnswer.test(answer)) {
           return answer;
         }
+        hasAnyAnswered = true;
       } catch (ClientException e) {
         failure =
             e.getCause() instanceof RequestTimeoutException
@@ -67,7 +71,9 @@ final class NodeConnection {
                 : e;
       }
     }
-    throw failure;
+    throw hasAnyAnswered && failure instanceof ConnectionException && failure.isRetriable()
+        ? noLeader
+        : failure;
   }
 
   /** Goes on to the active controller if those that are named do not lead, or no longer. */

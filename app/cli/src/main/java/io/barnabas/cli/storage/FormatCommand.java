@@ -168,7 +168,10 @@ final class FormatCommand implements Callable<Integer> {
       console
           .err()
           .println(
-              "WARNING: this controller will wait to join an existing quorum, as with --no-initial-controllers. To start a new cluster instead, empty the directories that are formatted now, and format them again with --standalone (on one controller only) or --initial-controllers.");
+              "WARNING: this controller will wait to join an existing quorum, as with --no-initial-controllers. If the cluster already exists, no action is needed. To start a new cluster, move "
+                  + String.join(
+                      ", ", directories.withMetadataDir().stream().map(Path::toString).toList())
+                  + " away, and format again with --standalone (on one controller only) or --initial-controllers.");
     }
   }
 

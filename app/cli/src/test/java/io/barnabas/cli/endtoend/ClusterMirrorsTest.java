@@ -137,14 +137,12 @@ class ClusterMirrorsTest {
   }
 
   @Test
-  void aMisspeltTopicIsCorrectedByRepeatingTheCreation() {
+  void aLinkThatReachedItsSourceIsCorrectedWithAlter() {
     write(source, "typo.a", 1);
     assertThat(fails("typo --create --topics tpyo.a" + from(source))).contains("tpyo.a");
-    assertThat(does("typo --create --topics typo.a" + from(source)))
-        .contains("Mirroring: typo.a")
-        .doesNotContain("tpyo");
-    assertThat(fails("typo --create --topics typo.b" + from(source)))
+    assertThat(fails("typo --create --topics typo.a" + from(source)))
         .contains("other settings", "--alter");
+    assertThat(does("typo --alter --topics typo.a")).contains("Mirroring: typo.a");
   }
 
   @Test

@@ -276,7 +276,7 @@ public final class TopicRestore {
     }
     throw refusal(
         named.isEmpty()
-            ? "the bucket has no deleted topic %s, or the brokers have not recorded the deletion yet. A live topic can be restored with --as, but only if a restore point has a topic of exactly that name. Deleted topics in the bucket: %s"
+            ? "the bucket has no deleted topic %s, or the brokers have not recorded the deletion yet. Check the name. A live topic can be restored under another name with --as, if backup is enabled and a restore point has the topic. Deleted topics in the bucket: %s"
                 .formatted(nameOrId, describe(kept))
             : "several deleted topics have that name, so give the id: " + describe(named));
   }

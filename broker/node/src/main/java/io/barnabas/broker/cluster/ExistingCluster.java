@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out which cluster a node joins, so that a new broker need not be told. */
@@ -91,7 +92,18 @@ final class ExistingCluster {
           "%s belongs to no cluster yet: format the log directories of all controllers with one id (bin/kafka-storage.sh random-uuid; bin/kafka-storage.sh format --cluster-id ID --config FILE). To replace a lost disk, format only this node, with the id that bin/kafka-cluster.sh cluster-id gets from a running broker"
               .formatted(config.storage().logDirs().getFirst()));
     }
+    String skipped =
+        config.cluster().controllers().stream()
+            .filter(it -> !controllers.contains(it))
+            .map(it -> it.getHostString() + ":" + it.getPort())
+            .collect(Collectors.joining(", "));
     return Patience.of(config, home)
+        .noting(
+            skipped.isEmpty()
+                ? ""
+                : " (except "
+                    + skipped
+                    + ", which advertised.listeners makes this node's own address)")
         .untilAnswered(this::askNext)
         .thenApply(answer -> Optional.of(answer.clusterId()));
   }

@@ -46,6 +46,11 @@ final class Patience {
     this.timeoutMs = timeoutMs;
   }
 
+  /** Adds a remark to the controllers' addresses in all messages. */
+  Patience noting(String remark) {
+    return new Patience(shard, controller + remark, timeoutMs);
+  }
+
   /** Fails as the last try did, with {@link UnreachableControllerException} if nobody answered. */
   <R> CompletionStage<R> untilAnswered(Supplier<CompletionStage<R>> question) {
     return new Tasks(shard)

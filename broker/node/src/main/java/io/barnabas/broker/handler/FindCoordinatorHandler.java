@@ -155,9 +155,9 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
         type == ResourceType.CLUSTER ? Rights.refusal(type) : call.rights().denial(type, key);
     String alsoNeeded =
         switch (type) {
-          case GROUP -> ". A consumer needs READ on its group.id, which includes DESCRIBE";
+          case GROUP -> ". To consume with this group.id, the user needs READ instead";
           case TRANSACTIONAL_ID ->
-              ". A producer needs WRITE on its transactional.id, which includes DESCRIBE";
+              ". To produce with this transactional.id, the user needs WRITE instead";
           default -> "";
         };
     return refusal(key, refusal.error(), refusal.getMessage() + alsoNeeded);

@@ -1,7 +1,6 @@
 package io.barnabas.client.cluster;
 
 import io.barnabas.environment.Clock;
-import io.barnabas.environment.Internal;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
@@ -10,8 +9,7 @@ import org.slf4j.LoggerFactory;
  * Logs why a client keeps retrying. An ordinary leader change is over before the first warning. Not
  * thread-safe.
  */
-@Internal
-public final class StallWarning {
+final class StallWarning {
   private static final long FIRST_AFTER_NS = 3_000_000_000L;
   private static final long REPEAT_NS = 30_000_000_000L;
 
@@ -23,7 +21,7 @@ public final class StallWarning {
   private long lastRetryNs;
   private long dueNs;
 
-  public StallWarning(Clock clock) {
+  StallWarning(Clock clock) {
     this(clock, it -> LoggerFactory.getLogger(StallWarning.class).warn("Still trying: {}", it));
   }
 
@@ -33,11 +31,17 @@ public final class StallWarning {
     lastRetryNs = clock.monotonicNs() - MAX_GAP_NS;
   }
 
-  public void onRetry(Supplier<String> cause) {
+  void onRetry(Supplier<String> cause) {
+    onRetry(clock.monotonicNs(), cause);
+  }
+
+  /** The time that the failed attempt took counts as part of the stall. */
+  void onRetry(long attemptStartNs, Supplier<String> cause) {
     long nowNs = clock.monotonicNs();
-    if (nowNs - lastRetryNs >= MAX_GAP_NS) {
-      dueNs = nowNs + FIRST_AFTER_NS;
-    } else if (nowNs - dueNs >= 0) {
+    if (attemptStartNs - lastRetryNs >= MAX_GAP_NS) {
+      dueNs = attemptStartNs + FIRST_AFTER_NS;
+    }
+    if (nowNs - dueNs >= 0) {
       dueNs = nowNs + REPEAT_NS;
       output.accept(cause.get());
     }

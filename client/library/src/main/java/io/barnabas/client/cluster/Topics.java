@@ -7,6 +7,7 @@ import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.MetadataReading;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.task.Stages;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -181,6 +183,12 @@ public final class Topics {
     }
   }
 
+  /** Logs the cause if retries go on for seconds. */
+  @Internal
+  public void onRetry(Supplier<String> cause) {
+    stall.onRetry(cause);
+  }
+
   private void renewNow() {
     renewing = false;
     Stages.onFailure(
@@ -206,11 +214,15 @@ public final class Topics {
 
   private CompletableFuture<Void> ask(CompletableFuture<Void> done) {
     asking = true;
+    long startNs = shard.clock().monotonicNs();
     MetadataRequest request = MetadataReading.of(inUse, autoCreate);
     Stages.whenDone(
         brokers.describe(request).thenAccept(this::learn),
         (ignored2, failure) -> {
           lastFailure = failure == null ? null : ClientException.of(failure);
+          lastFailure()
+              .filter(it -> it.isRetriable() && !closed)
+              .ifPresent(it -> stall.onRetry(startNs, () -> String.valueOf(it.getMessage())));
           onNews.run();
           asking = false;
           CompletableFuture<Void> waiting = next;

@@ -5,7 +5,6 @@ import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Brokers;
 import io.barnabas.client.cluster.Retries;
-import io.barnabas.client.cluster.StallWarning;
 import io.barnabas.client.cluster.Topics;
 import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.group.Committer;
@@ -50,7 +49,6 @@ final class Sender {
   private final Identities identities;
   private final @Nullable Transactions transactions;
   private final DeadlineTimer timer;
-  private final StallWarning stall;
   private final Map<TopicPartition, PartitionLine> lines = new HashMap<>();
   private final SequencedSet<PartitionLine> active = new LinkedHashSet<>();
   private final Map<Integer, Integer> inFlight = new HashMap<>();
@@ -74,7 +72,6 @@ final class Sender {
     this.transactions =
         transactional == null ? null : new Transactions(transactional, brokers, retries);
     this.timer = new DeadlineTimer(shard, ignored -> pump());
-    this.stall = new StallWarning(shard.clock());
     topics.onNews(this::pumpSoon);
   }
 
@@ -337,7 +334,7 @@ final class Sender {
       return;
     }
     counters.retried.add(part.batch().recordCount());
-    stall.onRetry(() -> "can't write to " + part.line().partition() + ": " + failure.getMessage());
+    topics.onRetry(() -> "can't write to " + part.line().partition() + ": " + failure.getMessage());
     topics.renew();
     part.line().repeat(part.outstanding());
     long pauseNs = TimeUnit.MILLISECONDS.toNanos(retries.pauseMs(failures));

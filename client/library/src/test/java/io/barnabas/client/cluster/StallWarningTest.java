@@ -30,6 +30,14 @@ class StallWarningTest {
   }
 
   @Test
+  void oneAttemptThatTimesOutIsAStall() {
+    long startNs = broker.shard().clock().monotonicNs();
+    broker.pass(10_000);
+    stall.onRetry(startNs, () -> "timed out");
+    assertThat(warnings).containsExactly("timed out");
+  }
+
+  @Test
   void aStallIsLoggedWithinSecondsAndThenTwiceAMinute() {
     retryFor(4);
     assertThat(warnings).containsExactly("no leader");

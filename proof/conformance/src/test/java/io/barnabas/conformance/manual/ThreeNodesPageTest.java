@@ -77,24 +77,48 @@ class ThreeNodesPageTest {
           .contains("that is a broker listener")
           .doesNotContain("super.users");
 
+      Job copied =
+          start(
+              second,
+              "advertised.listeners=PLAINTEXT://kafka2:9092,CONTROLLER://127.0.0.1:%d --override initial.broker.registration.timeout.ms=3000"
+                  .formatted(firstPort + 1));
+      assertThat(copied.awaitExit(1))
+          .contains("except 127.0.0.1:" + (firstPort + 1), "advertised.listeners");
+
       start(second, "advertised.listeners=PLAINTEXT://127.0.0.1:" + firstPort)
           .awaitOutput("Broker 1 advertises");
       assertThat(run(first, 1, "barnabas doctor --bootstrap-server kafka1:9092"))
           .contains("and so does broker 2");
-      String create = "kafka-topics.sh --bootstrap-server kafka1:9092 --create --topic ";
-      run(first, 0, create + "both --replica-assignment 1:2");
-      run(first, 0, create + "offline --replica-assignment 2");
-      second.stopBrokers();
+      checkOutages(first, second);
+    }
+  }
 
-      assertThat(produce(first, "both"))
-          .containsPattern("Still trying: .*both-0.*min.insync.replicas");
-      assertThat(produce(first, "offline")).contains("Still trying: offline-0 has no leader");
-      // The warning must go to stderr, because scripts read the records from stdout.
-      try (Job consumer =
-          first.beginWithPlaces(
-              "bin/kafka-console-consumer.sh --bootstrap-server kafka1:9092 --topic offline --partition 0 >/dev/null")) {
-        consumer.awaitOutput("Still trying: offline-0 has no leader");
-      }
+  private static void checkOutages(ManualPageRunner first, ManualPageRunner second) {
+    String create = "kafka-topics.sh --bootstrap-server kafka1:9092 --create --topic ";
+    run(first, 0, create + "both --replica-assignment 1:2");
+    run(first, 0, create + "offline --replica-assignment 2");
+    second.stopBrokers();
+
+    assertThat(produce(first, "both"))
+        .containsPattern("Still trying: .*both-0.*min.insync.replicas");
+    assertThat(produce(first, "offline")).contains("Still trying: offline-0 has no leader");
+    // The warning must go to stderr, because scripts read the records from stdout.
+    try (Job consumer =
+        first.beginWithPlaces(
+            "bin/kafka-console-consumer.sh --bootstrap-server kafka1:9092 --topic offline --partition 0 >/dev/null")) {
+      consumer.awaitOutput("Still trying: offline-0 has no leader");
+    }
+    run(first, 0, create + "one --replica-assignment 1");
+    first
+        .beginWithPlaces(
+            "echo hello | bin/kafka-console-producer.sh --bootstrap-server kafka1:9092 --topic one")
+        .awaitExit(0);
+    try (Job consumer =
+        first.beginWithPlaces(
+            "bin/kafka-console-consumer.sh --bootstrap-server kafka1:9092 --topic one --partition 0 --offset 0")) {
+      consumer.awaitOutput("hello");
+      run(first, 0, "kafka-server-stop.sh");
+      consumer.awaitOutput("Still trying: nothing listens at");
     }
   }
 

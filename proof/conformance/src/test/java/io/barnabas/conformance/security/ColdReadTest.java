@@ -86,9 +86,8 @@ class ColdReadTest {
   void freshDataIsCachedAndColdDataIsCachedByItsFirstReader(Protocol protocol) throws Exception {
     double fresh = 0;
     double reread = 0;
-    // A kernel with proactive reclaim (DAMON) may evict any page at any time. A broker that
-    // bypasses
-    // the page cache fails every attempt.
+    // A kernel with proactive reclaim (DAMON) may evict any page at any time.
+    // A broker that bypasses the page cache fails every attempt.
     for (int attempt = 0; attempt < 3 && !(fresh == 1 && reread > 0.9); attempt++) {
       String topic = filledTopic();
       fresh = cachedShare(segmentOf(topic));

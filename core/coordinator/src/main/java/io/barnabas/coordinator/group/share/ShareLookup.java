@@ -22,7 +22,7 @@ record ShareLookup(GroupProtocol.Host host) {
             ? "there is no share group " + groupId
             : "group "
                 + groupId
-                + " is not a share group, but a group of another type. Use another group id");
+                + " is not a share group, but a group of another type. A share consumer needs a group id of its own");
   }
 
   /**
