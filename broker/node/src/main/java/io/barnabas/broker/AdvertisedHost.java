@@ -1,6 +1,7 @@
 package io.barnabas.broker;
 
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.config.Listeners;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -30,7 +31,8 @@ final class AdvertisedHost {
   static String of(BrokerConfig config) {
     Listeners listeners = config.listeners();
     if (Stream.concat(listeners.advertised().stream(), listeners.advertisedControllers().stream())
-        .noneMatch(ListenerAddresses::isWildcard)) {
+        .map(Listener::host)
+        .noneMatch(Listener::isWildcard)) {
       // Skip the reverse lookup, which can delay startup by seconds.
       return localHost().map(InetAddress::getHostName).orElse("localhost");
     }

@@ -97,7 +97,7 @@ final class ControllerEndpoint implements ClusterMember.Door {
         .map(
             listener ->
                 InetSocketAddress.createUnresolved(
-                    ListenerAddresses.isWildcard(listener) ? hostName : listener.host(),
+                    Listener.isWildcard(listener.host()) ? hostName : listener.host(),
                     listener.port()))
         .orElseGet(() -> InetSocketAddress.createUnresolved(hostName, 0));
   }

@@ -28,15 +28,10 @@ final class ListenerAddresses {
     List<Listener> advertised = new ArrayList<>();
     for (Listener listener : configured) {
       int port = listener.port() != 0 ? listener.port() : portOf(listener.name(), bound, addresses);
-      String host = isWildcard(listener) ? hostName : listener.host();
+      String host = Listener.isWildcard(listener.host()) ? hostName : listener.host();
       advertised.add(new Listener(listener.name(), listener.protocol(), host, port));
     }
     return advertised;
-  }
-
-  /** Whether the host stands for all interfaces, so that nobody can connect to it. */
-  static boolean isWildcard(Listener listener) {
-    return List.of("", "0.0.0.0", "::").contains(listener.host());
   }
 
   private static int portOf(String name, List<Listener> bound, List<InetSocketAddress> addresses) {

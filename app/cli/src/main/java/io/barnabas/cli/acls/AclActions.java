@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Adds, removes and lists ACLs, and prints what Kafka's tool prints. */
@@ -92,22 +93,32 @@ record AclActions(Console console, AclAdmin admin) {
                   : "Are you sure you want to remove ACLs: %s %s from resource filter `%s`? (y/n)"
                       .formatted(NEW_LINE, lines(entries), target);
           if (force || isConfirmed(question, answers)) {
-            int removed =
-                admin.deleteAndCount(
-                    entries.isEmpty()
-                        ? List.of(anyEntryOf(target))
-                        : entries.stream()
-                            .map(entry -> AclAdmin.filterOf(creation(target, entry)))
-                            .toList());
-            if (removed == 0) {
-              console
-                  .err()
-                  .printf(
-                      "WARNING: no ACL matched, so nothing was removed from `%s`. Compare with --list: the name, principal, host, --operation (default: All) and --resource-pattern-type (default: literal) must all match.%n",
-                      target);
-            }
+            remove(target, List.copyOf(entries));
           }
         });
+  }
+
+  private void remove(Target target, List<Entry> entries) {
+    List<Integer> counts =
+        admin.deleteAndCount(
+            entries.isEmpty()
+                ? List.of(anyEntryOf(target))
+                : entries.stream()
+                    .map(entry -> AclAdmin.filterOf(creation(target, entry)))
+                    .toList());
+    if (counts.contains(0)) {
+      console
+          .err()
+          .printf(
+              "WARNING: no ACL matched %s`%s`. Compare with --list: the name, principal, host, --operation (default: All) and --resource-pattern-type (default: literal) must all match.%n",
+              entries.isEmpty()
+                  ? ""
+                  : IntStream.range(0, entries.size())
+                      .filter(i -> counts.get(i) == 0)
+                      .mapToObj(i -> entries.get(i).toString())
+                      .collect(Collectors.joining(" or ", "", " on ")),
+              target);
+    }
   }
 
   private boolean isConfirmed(String question, Scanner answers) {

@@ -49,12 +49,7 @@ final class NodeConnection {
    */
   <R extends Message> R ask(
       Message request, Class<R> answerType, Predicate<R> isAnswer, @Nullable Path config) {
-    ClientException noLeader =
-        new ClientException(
-            isOfControllers()
-                ? "none of the controllers that responded is the active one. List all controllers in --bootstrap-controller, and check that a majority of them is running"
-                : "there is no active controller. Check that a majority of the controllers is running");
-    ClientException failure = noLeader;
+    ClientException failure = null;
     boolean hasAnyAnswered = false;
     for (String address : addresses().split(",", -1)) {
       try (Cluster node = ClientSettings.cluster(address, config)) {
@@ -64,16 +59,30 @@ final class NodeConnection {
         }
         hasAnyAnswered = true;
       } catch (ClientException e) {
-        failure =
-            e.getCause() instanceof RequestTimeoutException
-                ? new ClientException(
-                    e.getMessage() + ". Check that a majority of the controllers is running", e)
-                : e;
+        failure = e;
       }
     }
-    throw hasAnyAnswered && failure instanceof ConnectionException && failure.isRetriable()
-        ? noLeader
-        : failure;
+    throw explain(failure, hasAnyAnswered);
+  }
+
+  /** Chooses the error when no node gave a usable response. */
+  private ClientException explain(@Nullable ClientException lastFailure, boolean hasAnyAnswered) {
+    if (lastFailure == null
+        || (hasAnyAnswered
+            && lastFailure instanceof ConnectionException
+            && lastFailure.isRetriable())) {
+      return new ClientException(
+          isOfControllers()
+              ? "none of the controllers that responded is the active one. List all controllers in --bootstrap-controller, and check that a majority of them is running"
+              : "there is no active controller. Check that a majority of the controllers is running");
+    }
+    // A broker that forwards the request stays silent while there is no active controller.
+    return lastFailure.getCause() instanceof RequestTimeoutException
+        ? new ClientException(
+            lastFailure.getMessage()
+                + ". Check that this node is responsive, and that a majority of the controllers is running",
+            lastFailure)
+        : lastFailure;
   }
 
   /** Goes on to the active controller if those that are named do not lead, or no longer. */

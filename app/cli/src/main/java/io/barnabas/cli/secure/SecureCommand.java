@@ -130,8 +130,7 @@ public final class SecureCommand implements Callable<Integer> {
                     .map(Listener::host)
                     .filter(
                         host ->
-                            !SecuredSettings.isWildcard(host)
-                                && !host.matches("localhost|127\\..*|::1")))
+                            !Listener.isWildcard(host) && !host.matches("localhost|127\\..*|::1")))
             .findFirst();
     return known.isPresent() ? known.get() : InetAddress.getLocalHost().getHostName();
   }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -139,11 +138,7 @@ record SecuredSettings(BrokerConfig config, String host) {
 
   private Stream<Listener> advertised() {
     return config.listeners().advertised().stream()
-        .map(it -> at(it, isSingle() || isWildcard(it.host()) ? host : it.host()));
-  }
-
-  static boolean isWildcard(String host) {
-    return Set.of("", "0.0.0.0", "::").contains(host);
+        .map(it -> at(it, isSingle() || Listener.isWildcard(it.host()) ? host : it.host()));
   }
 
   private Listener at(Listener old, String newHost) {

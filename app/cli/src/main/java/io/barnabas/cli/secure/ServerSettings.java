@@ -67,7 +67,7 @@ record ServerSettings(Path file, Charset charset, String mark, String text, Brok
             config.listeners().advertised().stream(),
             config.listeners().advertisedControllers().stream())
         .map(Listener::host)
-        .filter(host -> !SecuredSettings.isWildcard(host))
+        .filter(host -> !Listener.isWildcard(host))
         .toList();
   }
 

@@ -256,7 +256,7 @@ public final class ActiveController implements ControllerLink {
     }
     log.warn(
         "No active controller yet: this node waits for a quorum of the controllers at {}",
-        Patience.controllersOf(config));
+        Patience.describe(config.cluster().controllers()));
   }
 
   @Override

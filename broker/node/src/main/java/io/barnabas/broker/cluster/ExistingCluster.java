@@ -24,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out which cluster a node joins, so that a new broker need not be told. */
@@ -93,10 +92,10 @@ final class ExistingCluster {
               .formatted(config.storage().logDirs().getFirst()));
     }
     String skipped =
-        config.cluster().controllers().stream()
-            .filter(it -> !controllers.contains(it))
-            .map(it -> it.getHostString() + ":" + it.getPort())
-            .collect(Collectors.joining(", "));
+        Patience.describe(
+            config.cluster().controllers().stream()
+                .filter(it -> !controllers.contains(it))
+                .toList());
     return Patience.of(config, home)
         .noting(
             skipped.isEmpty()

@@ -8,6 +8,8 @@ import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -30,12 +32,14 @@ final class Patience {
 
   static Patience of(BrokerConfig config, Shard shard) {
     return new Patience(
-        shard, controllersOf(config), config.cluster().initialRegistrationTimeoutMs());
+        shard,
+        describe(config.cluster().controllers()),
+        config.cluster().initialRegistrationTimeoutMs());
   }
 
-  /** Their addresses, for the operator. */
-  static String controllersOf(BrokerConfig config) {
-    return config.cluster().controllers().stream()
+  /** Formats the addresses of controllers for a message. */
+  static String describe(List<InetSocketAddress> controllers) {
+    return controllers.stream()
         .map(address -> address.getHostString() + ":" + address.getPort())
         .collect(Collectors.joining(" or "));
   }

@@ -43,16 +43,16 @@ public final class AclAdmin {
     deleteAndCount(filters);
   }
 
-  /** Returns the number of ACLs that were deleted. */
+  /** Returns the number of ACLs that each filter deleted. */
   @Internal
-  public int deleteAndCount(List<DeleteAclsFilter> filters) {
+  public List<Integer> deleteAndCount(List<DeleteAclsFilter> filters) {
     var results =
         cluster
             .askController(new DeleteAclsRequest().filters(filters), DeleteAclsResponse.class)
             .filterResults();
     results.forEach(
         result -> ServerErrorException.check(result.errorCode(), result.errorMessage()));
-    return results.stream().mapToInt(result -> result.matchingAcls().size()).sum();
+    return results.stream().map(result -> result.matchingAcls().size()).toList();
   }
 
   /** The filter with all parts of an ACL. */

@@ -65,7 +65,7 @@ public final class Topics {
     this.shard = shard;
     this.brokers = brokers;
     this.retries = retries;
-    this.stall = new StallWarning(shard.clock());
+    this.stall = new StallWarning(retries);
     this.autoCreate = autoCreate;
     this.maxAgeMs = maxAgeMs;
   }
@@ -185,8 +185,8 @@ public final class Topics {
 
   /** Logs the cause if retries go on for seconds. */
   @Internal
-  public void onRetry(Supplier<String> cause) {
-    stall.onRetry(cause);
+  public void onRetry(long attemptStartNs, Supplier<String> cause) {
+    stall.onRetry(attemptStartNs, cause);
   }
 
   private void renewNow() {

@@ -4,13 +4,13 @@ import io.barnabas.client.ClientException;
 import io.barnabas.environment.Internal;
 import io.barnabas.network.login.ClientSecurity;
 import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.channel.RequestTimeoutException;
 import io.barnabas.protocol.login.LoginRefusedException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.ProtocolException;
-import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.Objects;
@@ -102,10 +102,7 @@ public final class ConnectionException extends ClientException {
   /** Adds the likely cause if a broker has hung up before its first response. */
   @Internal
   public ConnectionException atFirstContact(ClientSecurity security) {
-    boolean hasHungUp =
-        getCause() instanceof EOFException
-            || (getCause() instanceof SocketException
-                && String.valueOf(getMessage()).contains("reset"));
+    boolean hasHungUp = RequestChannel.isHangUp(getCause());
     if (!hasHungUp || (security.tls().isPresent() && security.credentials().isPresent())) {
       return this;
     }

@@ -27,7 +27,7 @@ final class ProduceParts {
   private int sizeBytes;
 
   /** A batch, and the line it comes from. */
-  record Part(PartitionLine line, Outstanding outstanding) {
+  record Part(PartitionLine line, Outstanding outstanding, long sentNs) {
     Batch batch() {
       return outstanding.batch();
     }

@@ -185,7 +185,7 @@ final class Sender {
       if ((parts.isEmpty() || hasRoom) && line.maySend(nowNs)) {
         PartitionLine.Outstanding next = line.next();
         if (next != null) {
-          parts.add(new Part(line, next));
+          parts.add(new Part(line, next, nowNs));
         }
       }
     }
@@ -334,7 +334,9 @@ final class Sender {
       return;
     }
     counters.retried.add(part.batch().recordCount());
-    topics.onRetry(() -> "can't write to " + part.line().partition() + ": " + failure.getMessage());
+    topics.onRetry(
+        part.sentNs(),
+        () -> "can't write to " + part.line().partition() + ": " + failure.getMessage());
     topics.renew();
     part.line().repeat(part.outstanding());
     long pauseNs = TimeUnit.MILLISECONDS.toNanos(retries.pauseMs(failures));

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 class StallWarningTest {
   private final SimulatedBroker broker = new SimulatedBroker(_ -> Optional.empty());
   private final List<String> warnings = new ArrayList<>();
-  private final StallWarning stall = new StallWarning(broker.shard().clock(), warnings::add);
+  private final StallWarning stall =
+      new StallWarning(new Retries(broker.shard(), 100, 1_000), warnings::add);
 
   private void retryFor(int seconds) {
     for (int i = 0; i < 2 * seconds; i++) {
@@ -27,6 +28,16 @@ class StallWarningTest {
       broker.pass(5_000);
     }
     assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void aLongBackoffDoesNotHideAStall() {
+    StallWarning slow = new StallWarning(new Retries(broker.shard(), 5_000, 5_000), warnings::add);
+    slow.onRetry(() -> "first");
+    broker.pass(6_000);
+    slow.onRetry(() -> "second");
+
+    assertThat(warnings).containsExactly("second");
   }
 
   @Test

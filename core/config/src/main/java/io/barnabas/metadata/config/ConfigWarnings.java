@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Warns of lines in a properties file that have no effect. */
@@ -30,8 +29,6 @@ final class ConfigWarnings {
   private static final Pattern JAAS_WITHOUT_MECHANISM =
       Pattern.compile("(listener\\.name\\.[^.]*\\.)?sasl\\.jaas\\.config");
   private static final Pattern SHELL_HABIT = Pattern.compile("\".*\"|'.*'|.*\\s#.*");
-
-  private static final Pattern WILDCARD_HOST = Pattern.compile("://(0\\.0\\.0\\.0|\\[::]):");
 
   private static final String MIGRATION = "zookeeper.metadata.migration.enable";
   private static final Set<String> GONE_WITH_ZOOKEEPER =
@@ -102,13 +99,15 @@ final class ConfigWarnings {
       warnings.add(
           "super.users needs semicolons between its users, as in User:a;User:b. A comma or space is part of a user's name");
     }
-    Matcher wildcard = WILDCARD_HOST.matcher(properties.getOrDefault("advertised.listeners", ""));
-    if (wildcard.find()) {
-      warnings.add(
-          "advertised.listeners has "
-              + wildcard.group(1)
-              + ", which clients can't connect to, so this machine's own name or address is advertised instead. Set it to a host that clients can reach");
-    }
+    Listener.hostsIn(properties.getOrDefault("advertised.listeners", ""))
+        .filter(host -> !host.isEmpty() && Listener.isWildcard(host))
+        .findFirst()
+        .ifPresent(
+            host ->
+                warnings.add(
+                    "advertised.listeners has "
+                        + host
+                        + ", which clients can't connect to, so this machine's own name or address is advertised instead. Set it to a host that clients can reach"));
     if (properties.containsKey("zookeeper.connect") && isKraft(properties)) {
       warnings.add("zookeeper.connect has no effect beside process.roles");
     }

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.config;
 
+import io.barnabas.environment.Internal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * An address the broker listens at or advertises, under the listener's name.
@@ -35,6 +37,17 @@ public record Listener(String name, SecurityProtocol protocol, String host, int 
     public boolean hasLogin() {
       return this == SASL_PLAINTEXT || this == SASL_SSL;
     }
+  }
+
+  /** Whether the host stands for all interfaces, so that clients can't connect to it. */
+  @Internal
+  public static boolean isWildcard(String host) {
+    return List.of("", "0.0.0.0", "::").contains(host);
+  }
+
+  /** Returns the hosts in a list of listeners that has not been validated yet. */
+  static Stream<String> hostsIn(String listeners) {
+    return FORM.matcher(listeners).results().map(it -> it.group(2));
   }
 
   /** {@code NAME://host:port}. */

@@ -7,7 +7,6 @@ import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.NodeIdentity;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.replication.CopyLimit;
-import java.io.EOFException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
@@ -43,8 +42,7 @@ public record SourceLink(
 
   /** As {@link #describe}, with the likely cause if a source that was never reached hangs up. */
   String explain(InetSocketAddress address, Throwable failure) {
-    boolean hasHungUp =
-        Stages.causeOf(failure) instanceof EOFException || messageOf(failure).contains("reset");
+    boolean hasHungUp = RequestChannel.isHangUp(Stages.causeOf(failure));
     return describe(address, failure)
         + (hasHungUp && clusterId.isEmpty()
             ? ". The source may need TLS or SASL: check security.protocol in the link's settings"

@@ -15,6 +15,7 @@ import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -283,6 +284,15 @@ public final class RequestChannel {
       earliestNs = Math.min(earliestNs, request.deadlineNs());
     }
     return earliestNs;
+  }
+
+  /** Whether a request failed because the other side closed or reset the connection. */
+  @Internal
+  public static boolean isHangUp(@Nullable Throwable failure) {
+    // Native transports report a reset as a plain IOException.
+    return failure instanceof EOFException
+        || (failure instanceof IOException
+            && String.valueOf(failure.getMessage()).contains("reset"));
   }
 
   /** Closes the connection; what has no answer fails, and so does all that is asked later. */

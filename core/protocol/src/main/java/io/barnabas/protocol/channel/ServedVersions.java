@@ -29,12 +29,11 @@ record ServedVersions(Map<Short, Range> ranges) {
     Range range = ranges.get(api.id());
     if (range == null) {
       boolean isController =
-          ranges.containsKey(ApiKey.BROKER_HEARTBEAT.id())
-              && !ranges.containsKey(ApiKey.METADATA.id());
+          api == ApiKey.METADATA && ranges.containsKey(ApiKey.BROKER_HEARTBEAT.id());
       throw new ProtocolException(
           "The other side does not serve "
               + api.apiName()
-              + (isController && api == ApiKey.METADATA
+              + (isController
                   ? ", because this port is a controller listener. Use the port of a broker listener"
                   : ""));
     }

@@ -59,10 +59,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Makes each mistake of slips.txt against a real broker. A line is a command, then {@code =>} and
- * the phrases that its output must contain, or must not contain if they begin with an exclamation
- * mark. In a command, the at sign stands for the connection options, and angle brackets enclose the
- * lines of a file.
+ * Makes each mistake of slips.txt against a real broker. A line is a command, or several separated
+ * by semicolons, then {@code =>} and the phrases that its output must contain, or must not contain
+ * if they begin with an exclamation mark. In a command, the at sign stands for the connection
+ * options, and angle brackets enclose the lines of a file.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SlipsTest {
@@ -179,7 +179,10 @@ class SlipsTest {
   @MethodSource("slips")
   void theMessageNamesTheCauseAndTheRemedy(String slip) throws Exception {
     String[] sides = slip.split(" => ", 2);
-    String output = run(sides[0]);
+    StringBuilder output = new StringBuilder();
+    for (String command : sides[0].split(" ; ", -1)) {
+      output.append(run(command));
+    }
 
     for (String phrase : expand(sides[1]).split(" \\| ", -1)) {
       if (phrase.startsWith("!")) {
