@@ -95,7 +95,13 @@ final class ConsumerAdapter implements OfficialConsumer {
 
   @Override
   public void subscribe(String... topics) {
-    consumer.subscribe(List.of(topics));
+    if (release == Release.V3_9) {
+      // Without a listener, this release's KIP-848 consumer revokes partitions on its background
+      // thread. A concurrent poll then throws "No current assignment", against Kafka too.
+      consumer.subscribe(List.of(topics), new Unconcerned());
+    } else {
+      consumer.subscribe(List.of(topics));
+    }
   }
 
   @Override

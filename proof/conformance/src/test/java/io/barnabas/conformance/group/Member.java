@@ -181,6 +181,10 @@ final class Member implements AutoCloseable {
       }
     } catch (FailedOperationException e) {
       failure = e;
+    } catch (RuntimeException e) {
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      failure = new FailedOperationException(cause.getClass().getSimpleName(), cause);
+      throw e;
     } finally {
       assignment = Set.of();
     }
