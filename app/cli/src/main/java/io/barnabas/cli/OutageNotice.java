@@ -6,13 +6,14 @@ import io.barnabas.client.network.ConnectionException;
 import io.barnabas.environment.Internal;
 
 /**
- * Reports an unreachable cluster when a producer tool starts, even before it has a record to send.
- * The client library reports later outages.
+ * Reports an unreachable cluster when a producer tool starts and has no record to send yet. From
+ * the first record on, the client library reports outages.
  */
 @Internal
 public final class OutageNotice implements AutoCloseable {
   private static final long CHECK_MS = 500;
   private final Thread watcher;
+  private boolean isCancelled;
 
   public OutageNotice(Cluster cluster, Console console) {
     watcher =
@@ -28,12 +29,20 @@ public final class OutageNotice implements AutoCloseable {
         console.err().println("Still trying: " + e.getMessage());
       }
     } catch (InterruptedException _) {
-      // The tool has finished.
+      // The check was cancelled.
+    }
+  }
+
+  /** Ends the check. Cheap enough to call for every record. */
+  public void cancel() {
+    if (!isCancelled) {
+      isCancelled = true;
+      watcher.interrupt();
     }
   }
 
   @Override
   public void close() {
-    watcher.interrupt();
+    cancel();
   }
 }

@@ -110,14 +110,15 @@ record AclActions(Console console, AclAdmin admin) {
       console
           .err()
           .printf(
-              "WARNING: no ACL matched %s`%s`. Compare with --list: the name, principal, host, --operation (default: All) and --resource-pattern-type (default: literal) must all match.%n",
+              "WARNING: no ACL matched %s`%s`.%s Compare with --list: the name, principal, host, allow or deny, --operation (default: All) and --resource-pattern-type (default: literal) must all match.%n",
               entries.isEmpty()
                   ? ""
                   : IntStream.range(0, entries.size())
                       .filter(i -> counts.get(i) == 0)
                       .mapToObj(i -> entries.get(i).toString())
                       .collect(Collectors.joining(" or ", "", " on ")),
-              target);
+              target,
+              counts.stream().anyMatch(count -> count > 0) ? " The other ACLs were removed." : "");
     }
   }
 
@@ -131,7 +132,14 @@ record AclActions(Console console, AclAdmin admin) {
               "WARNING: there was no answer, so these ACLs were not removed. In a script, add --force.");
       return false;
     }
-    return answers.nextLine().trim().toLowerCase(Locale.ROOT).equals("y");
+    String answer = answers.nextLine().trim().toLowerCase(Locale.ROOT);
+    if (!answer.matches("y|n|no")) {
+      console
+          .err()
+          .println(
+              "WARNING: these ACLs were not removed. To remove them, answer with the single letter y.");
+    }
+    return answer.equals("y");
   }
 
   /**

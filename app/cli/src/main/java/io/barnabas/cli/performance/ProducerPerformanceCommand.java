@@ -149,7 +149,7 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
     Latencies steady =
         new Latencies(Math.max(1, records - warmUp), Long.MAX_VALUE, " steady state");
     try (Cluster cluster = Cluster.of(properties, "perf-producer-client");
-        var _ = new OutageNotice(cluster, console);
+        OutageNotice notice = new OutageNotice(cluster, console);
         Producer<byte[], byte[]> producer =
             Producer.open(cluster, properties, Serializer.bytes(), Serializer.bytes())) {
       boolean isTransactional = !properties.text("transactional.id", "").isEmpty();
@@ -159,6 +159,7 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
         if (isTransactional && System.nanoTime() - transactionEndNs >= 0) {
           transactionEndNs = turnTransaction(producer, number > 0);
         }
+        notice.cancel();
         pace.await(number);
         send(
             producer,

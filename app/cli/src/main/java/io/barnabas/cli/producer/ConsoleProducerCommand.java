@@ -109,20 +109,22 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
     ClientProperties properties =
         sending.properties().overriddenBy(Map.of("bootstrap.servers", bootstrapServer));
     try (Cluster cluster = Cluster.of(properties, "console-producer");
-        var _ = new OutageNotice(cluster, console);
+        OutageNotice notice = new OutageNotice(cluster, console);
         Producer<byte[], byte[]> producer =
             Producer.open(cluster, properties, Serializer.bytes(), Serializer.bytes())) {
-      sendLines(producer, new LineParser(topic, reading));
+      sendLines(producer, new LineParser(topic, reading), notice);
       return lastFailure == null ? 0 : 1;
     }
   }
 
   /** Lines that are there together are sent together; only --timeout waits for more. */
-  private void sendLines(Producer<byte[], byte[]> producer, LineParser parser) throws IOException {
+  private void sendLines(Producer<byte[], byte[]> producer, LineParser parser, OutageNotice notice)
+      throws IOException {
     UserLines lines = new UserLines(console.in(), "standard input");
     try {
       String line;
       while ((line = nextLine(lines)) != null) {
+        notice.cancel();
         producer.send(
             parser.parse(line, System.currentTimeMillis()), (_, failure) -> report(failure));
         if (sending.sync || (sending.lingerMs == null && !lines.ready())) {

@@ -17,6 +17,7 @@ import io.barnabas.protocol.message.DescribeClusterResponse.DescribeClusterBroke
 import io.barnabas.protocol.message.UnregisterControllerRequest;
 import io.barnabas.protocol.message.UnregisterControllerResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -49,7 +50,7 @@ final class NodeConnection {
    */
   <R extends Message> R ask(
       Message request, Class<R> answerType, Predicate<R> isAnswer, @Nullable Path config) {
-    ClientException failure = null;
+    List<ClientException> failures = new ArrayList<>();
     boolean hasAnyAnswered = false;
     for (String address : addresses().split(",", -1)) {
       try (Cluster node = ClientSettings.cluster(address, config)) {
@@ -59,30 +60,36 @@ final class NodeConnection {
         }
         hasAnyAnswered = true;
       } catch (ClientException e) {
-        failure = e;
+        failures.add(e);
       }
     }
-    throw explain(failure, hasAnyAnswered);
+    throw explain(failures, hasAnyAnswered);
   }
 
   /** Chooses the error when no node gave a usable response. */
-  private ClientException explain(@Nullable ClientException lastFailure, boolean hasAnyAnswered) {
-    if (lastFailure == null
-        || (hasAnyAnswered
-            && lastFailure instanceof ConnectionException
-            && lastFailure.isRetriable())) {
-      return new ClientException(
+  private ClientException explain(List<ClientException> failures, boolean hasAnyAnswered) {
+    List<String> reasons = new ArrayList<>();
+    if (hasAnyAnswered) {
+      reasons.add(
           isOfControllers()
               ? "none of the controllers that responded is the active one. List all controllers in --bootstrap-controller, and check that a majority of them is running"
               : "there is no active controller. Check that a majority of the controllers is running");
     }
-    // A broker that forwards the request stays silent while there is no active controller.
-    return lastFailure.getCause() instanceof RequestTimeoutException
-        ? new ClientException(
-            lastFailure.getMessage()
-                + ". Check that this node is responsive, and that a majority of the controllers is running",
-            lastFailure)
-        : lastFailure;
+    for (ClientException failure : failures) {
+      if (!(failure instanceof ConnectionException && failure.isRetriable())) {
+        return failure;
+      }
+      // A broker that forwards the request stays silent while there is no active controller.
+      reasons.add(
+          failure.getMessage()
+              + (failure.getCause() instanceof RequestTimeoutException
+                  ? ". Check that this node is responsive, and that a majority of the controllers is running"
+                  : ""));
+    }
+    String message = String.join(". Also, ", reasons);
+    return failures.isEmpty()
+        ? new ClientException(message)
+        : new ClientException(message, failures.getLast());
   }
 
   /** Goes on to the active controller if those that are named do not lead, or no longer. */

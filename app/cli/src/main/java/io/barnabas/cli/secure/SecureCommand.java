@@ -115,6 +115,13 @@ public final class SecureCommand implements Callable<Integer> {
     folder.writeClientFiles(password);
     settings.add(secured.all(folder, password), owners);
     tell(folder, secured.address());
+    if (secured.isSingle()) {
+      console
+          .out()
+          .printf(
+              "%nThe listener will accept connections on all network interfaces. To restrict it, edit listeners in %s.%n",
+              file);
+    }
     console
         .out()
         .printf(

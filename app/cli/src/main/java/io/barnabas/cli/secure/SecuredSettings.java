@@ -128,7 +128,7 @@ record SecuredSettings(BrokerConfig config, String host) {
         .orElse(names.isEmpty() ? SECURED.name() : names.getFirst());
   }
 
-  private boolean isSingle() {
+  boolean isSingle() {
     return config.listeners().bound().size() == 1;
   }
 

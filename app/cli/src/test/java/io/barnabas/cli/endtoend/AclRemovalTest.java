@@ -22,6 +22,8 @@ class AclRemovalTest {
     try (TestBroker broker = TestBroker.start(folder, settings)) {
       String grant = " --allow-principal User:ann --consumer --topic t --group g";
       broker.run(AclsCommand::new, "--add" + grant);
+      assertThat(broker.runWithInput("yes\nn\n", AclsCommand::new, "--remove" + grant).err())
+          .containsOnlyOnce("were not removed");
       assertThat(broker.run(AclsCommand::new, "--list").out()).contains("TOPIC", "GROUP");
 
       assertThat(broker.runWithInput("y\ny\n", AclsCommand::new, "--remove" + grant).err())

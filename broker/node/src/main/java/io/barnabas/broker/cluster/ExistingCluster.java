@@ -96,13 +96,13 @@ final class ExistingCluster {
             config.cluster().controllers().stream()
                 .filter(it -> !controllers.contains(it))
                 .toList());
-    return Patience.of(config, home)
-        .noting(
-            skipped.isEmpty()
-                ? ""
-                : " (except "
-                    + skipped
-                    + ", which advertised.listeners makes this node's own address)")
+    String remark =
+        skipped.isEmpty()
+            ? ""
+            : " (this node's own controller address is "
+                + skipped
+                + ", from advertised.listeners or listeners)";
+    return Patience.of(config, home, Patience.describe(List.copyOf(controllers)) + remark)
         .untilAnswered(this::askNext)
         .thenApply(answer -> Optional.of(answer.clusterId()));
   }

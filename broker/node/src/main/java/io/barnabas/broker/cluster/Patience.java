@@ -31,10 +31,14 @@ final class Patience {
   private boolean hasComplained;
 
   static Patience of(BrokerConfig config, Shard shard) {
-    return new Patience(
-        shard,
-        describe(config.cluster().controllers()),
-        config.cluster().initialRegistrationTimeoutMs());
+    return of(config, shard, describe(config.cluster().controllers()));
+  }
+
+  /**
+   * @param controllers how messages name the controllers that are tried
+   */
+  static Patience of(BrokerConfig config, Shard shard, String controllers) {
+    return new Patience(shard, controllers, config.cluster().initialRegistrationTimeoutMs());
   }
 
   /** Formats the addresses of controllers for a message. */
@@ -48,11 +52,6 @@ final class Patience {
     this.shard = shard;
     this.controller = controller;
     this.timeoutMs = timeoutMs;
-  }
-
-  /** Adds a remark to the controllers' addresses in all messages. */
-  Patience noting(String remark) {
-    return new Patience(shard, controller + remark, timeoutMs);
   }
 
   /** Fails as the last try did, with {@link UnreachableControllerException} if nobody answered. */

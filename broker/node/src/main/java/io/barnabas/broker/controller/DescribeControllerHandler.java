@@ -78,7 +78,7 @@ public final class DescribeControllerHandler implements ApiHandler<DescribeClust
     return new DescribeClusterResponse()
         .errorCode(error.code())
         .errorMessage(
-            "The request was sent to an endpoint of type CONTROLLER, but it wants an endpoint of type BROKER");
+            "The request was sent to an endpoint of type CONTROLLER, but it wants an endpoint of type BROKER. Use --bootstrap-controller with this address, or give the address of a broker listener");
   }
 
   private Map<Integer, DescribeClusterBroker> registered() {

@@ -11,6 +11,7 @@ import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.channel.RequestTimeoutException;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.record.InvalidBatchException;
@@ -177,7 +178,11 @@ final class Fetcher {
             if (failure == null) {
               onAnswer(leader, fetches, response, askedNs);
             } else {
-              onLost(leader, fetches, ClientException.of(failure));
+              ClientException cause = ClientException.of(failure);
+              if (cause.getCause() instanceof RequestTimeoutException) {
+                topics.onRetry(askedNs, () -> String.valueOf(cause.getMessage()));
+              }
+              onLost(leader, fetches, cause);
             }
           });
     } catch (ServerErrorException e) {

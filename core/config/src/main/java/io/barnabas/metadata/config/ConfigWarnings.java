@@ -105,9 +105,9 @@ final class ConfigWarnings {
         .ifPresent(
             host ->
                 warnings.add(
-                    "advertised.listeners has "
+                    "advertised.listeners has the host '"
                         + host
-                        + ", which clients can't connect to, so this machine's own name or address is advertised instead. Set it to a host that clients can reach"));
+                        + "', which clients can't connect to, so this machine's own name or address is advertised instead. Set it to a host that clients can reach"));
     if (properties.containsKey("zookeeper.connect") && isKraft(properties)) {
       warnings.add("zookeeper.connect has no effect beside process.roles");
     }

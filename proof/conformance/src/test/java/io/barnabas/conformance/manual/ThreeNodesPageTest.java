@@ -83,7 +83,8 @@ class ThreeNodesPageTest {
               "advertised.listeners=PLAINTEXT://kafka2:9092,CONTROLLER://127.0.0.1:%d --override initial.broker.registration.timeout.ms=3000"
                   .formatted(firstPort + 1));
       assertThat(copied.awaitExit(1))
-          .contains("except 127.0.0.1:" + (firstPort + 1), "advertised.listeners");
+          .contains(
+              "own controller address is 127.0.0.1:" + (firstPort + 1), "advertised.listeners");
 
       start(second, "advertised.listeners=PLAINTEXT://127.0.0.1:" + firstPort)
           .awaitOutput("Broker 1 advertises");
