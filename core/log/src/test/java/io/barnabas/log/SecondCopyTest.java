@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,7 +136,9 @@ class SecondCopyTest implements LogListener {
   @ValueSource(booleans = {true, false})
   void theCopyServesWhatTheOriginalDid(boolean hasInventory) throws IOException {
     this.hasInventory = hasInventory;
-    for (int seed = 0; seed < Integer.getInteger("seeds", 60); seed++) {
+    // In seed 110, a deleted segment overlaps the first segment, whose base compaction has lowered.
+    IntStream seeds = IntStream.range(0, Integer.getInteger("seeds", 60));
+    for (int seed : IntStream.concat(IntStream.of(110), seeds).toArray()) {
       Random chance = new Random(31L * seed);
       open(seed);
       copyNowAndThen(chance);

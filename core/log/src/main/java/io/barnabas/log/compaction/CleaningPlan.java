@@ -3,6 +3,8 @@ package io.barnabas.log.compaction;
 import io.barnabas.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Lists what a cleaning would go over: the segments from the log's start to the first that is not
@@ -58,10 +60,21 @@ public record CleaningPlan(
     return groups;
   }
 
-  /** Offsets in a segment's indexes are relative to its base offset, in 4 bytes. */
+  /** Puts the placeholder that the previous {@link SegmentRewrite} left in front of a group. */
+  List<Segment> joined(Optional<Segment> placeholder, List<Segment> group) {
+    Optional<Segment> first =
+        placeholder.filter(it -> canSpan(it, segments.indexOf(group.getLast())));
+    return Stream.concat(first.stream(), group.stream()).toList();
+  }
+
   private boolean fits(List<Segment> group, int next, int maxSegmentBytes) {
-    long nextEnd = next + 1 < segments.size() ? segments.get(next + 1).baseOffset() : toOffset;
     return bytes(group) + segments.get(next).fileBytes() <= maxSegmentBytes
-        && nextEnd - group.getFirst().baseOffset() <= Integer.MAX_VALUE;
+        && canSpan(group.getFirst(), next);
+  }
+
+  /** Offsets in a segment's indexes are relative to its base offset, in 4 bytes. */
+  private boolean canSpan(Segment first, int last) {
+    long endOffset = last + 1 < segments.size() ? segments.get(last + 1).baseOffset() : toOffset;
+    return endOffset - first.baseOffset() <= Integer.MAX_VALUE;
   }
 }

@@ -143,9 +143,14 @@ public final class LogCleaner {
 
   private CompletionStage<Void> rewrite(
       CleaningPlan plan, long endOffset, BatchRetention retention, CleaningSlices slices) {
-    CompletionStage<Void> done = CompletableFuture.completedFuture(null);
-    for (List<Segment> group : plan.groups(endOffset, state.config().segments().bytes())) {
-      done = done.thenCompose(_ -> rewrite(group, retention, slices));
+    List<List<Segment>> groups = plan.groups(endOffset, state.config().segments().bytes());
+    CompletionStage<Optional<Segment>> done = CompletableFuture.completedFuture(Optional.empty());
+    for (int i = 0; i < groups.size(); i++) {
+      List<Segment> group = groups.get(i);
+      boolean isLast = i == groups.size() - 1;
+      done =
+          done.thenCompose(
+              placeholder -> rewrite(plan.joined(placeholder, group), isLast, retention, slices));
     }
     return done.thenRun(() -> retention.firstSkipped().ifPresent(this::warnOfSkipped));
   }
@@ -157,23 +162,30 @@ public final class LogCleaner {
         batch);
   }
 
-  private CompletionStage<Void> rewrite(
-      List<Segment> group, BatchRetention retention, CleaningSlices slices) {
+  /** Completes with the placeholder that the next group is to start with. */
+  private CompletionStage<Optional<Segment>> rewrite(
+      List<Segment> group, boolean isLast, BatchRetention retention, CleaningSlices slices) {
     SwapFiles files = new SwapFiles(group.getFirst().paths());
     CleaningSource source = CleaningSource.of(group, state, progress.cleanedOffset());
     SegmentRewrite rewrite =
         new SegmentRewrite(
-            source, retention, files, state.config().segments().indexIntervalBytes());
+            source, retention, files, state.config().segments().indexIntervalBytes(), isLast);
     return slices
         .run(rewrite)
-        .thenCompose(_ -> swap.swap(group, files, rewrite.sizeBytes()))
-        .exceptionallyCompose(recovery(error -> discard(files, slices, error)));
+        .thenCompose(
+            _ -> {
+              List<Segment> cleaned = rewrite.segments();
+              return swap.swap(group, cleaned)
+                  .thenApply(
+                      _ -> Optional.of(cleaned.getLast()).filter(_ -> rewrite.endsInPlaceholder()));
+            })
+        .exceptionallyCompose(recovery(error -> discard(rewrite, slices, error)));
   }
 
   /** What is left over is of no harm, and goes at the next start if it does not now. */
-  private static CompletionStage<Void> discard(
-      SwapFiles files, CleaningSlices slices, Throwable error) {
-    return Stages.settled(slices.once(files::discard))
+  private static <T> CompletionStage<T> discard(
+      SegmentRewrite rewrite, CleaningSlices slices, Throwable error) {
+    return Stages.settled(slices.once(rewrite::discard))
         .thenCompose(_ -> CompletableFuture.failedFuture(error));
   }
 

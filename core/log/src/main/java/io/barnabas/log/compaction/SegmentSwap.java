@@ -1,6 +1,7 @@
 package io.barnabas.log.compaction;
 
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogState;
 import io.barnabas.log.retention.DelayedDeletion;
@@ -9,6 +10,7 @@ import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.log.segment.Segments;
 import io.barnabas.log.segment.SwapFiles;
 import io.barnabas.log.write.WriteQueue;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Puts a cleaned segment in the place of those it was made from, on the disk and for readers. It is
- * one step of the log's write queue, so that no segment is deleted or cut at the same time; and
+ * Puts cleaned segments in the place of those they were made from, on the disk and for readers. It
+ * is one step of the log's write queue, so that no segment is deleted or cut at the same time; and
  * look-ups that come meanwhile wait, because they must not see the log of one with the index of the
  * other.
  */
@@ -35,7 +37,7 @@ public final class SegmentSwap {
   }
 
   /** Swaps; fails, with nothing done, if one of the segments is not in the log any more. */
-  CompletionStage<Void> swap(List<Segment> old, SwapFiles files, long cleanedBytes) {
+  CompletionStage<Void> swap(List<Segment> old, List<Segment> cleaned) {
     Segments segments = state.segments();
     if (!old.stream().allMatch(segments::holds)) {
       return CompletableFuture.failedFuture(new CleaningSlices.AbandonedException());
@@ -51,17 +53,25 @@ public final class SegmentSwap {
                     queue.changingInTurn(
                         () ->
                             old.stream().allMatch(segments::holds)
-                                ? volume -> doomed.addAll(files.swap(volume, replaced))
+                                ? volume -> doomed.addAll(swapFiles(volume, replaced, cleaned))
                                 : _ -> {}))
             .thenRun(
                 () -> {
                   if (doomed.isEmpty()) {
                     throw new CleaningSlices.AbandonedException();
                   }
-                  segments.replace(old, new Segment(files.target(), cleanedBytes, null));
+                  segments.replace(old, cleaned);
                   deletion.deleteLater(doomed);
                 });
     Stages.whenDone(swapped, (_, error) -> segments.endReplacement(replacement, error));
     return swapped;
+  }
+
+  private static List<Path> swapFiles(
+      Volume volume, List<SegmentPaths> replaced, List<Segment> cleaned) throws IOException {
+    SwapFiles files = new SwapFiles(cleaned.getFirst().paths());
+    return cleaned.size() == 1
+        ? files.swap(volume, replaced)
+        : files.swap(volume, replaced, cleaned.getLast().baseOffset());
   }
 }

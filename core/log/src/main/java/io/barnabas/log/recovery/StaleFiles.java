@@ -205,6 +205,7 @@ final class StaleFiles {
     if (end == null
         || end.batch().nextOffset() != offset
         || hasDiverged(end.batch())
+        || wasShortened(base, offset)
         || (!isCompacted
             && base < start.logStartOffset()
             && hasCurrentSegmentAt(start.logStartOffset()))) {
@@ -214,6 +215,20 @@ final class StaleFiles {
     return end.before() > next
         || end.before() == end.batch().baseOffset()
         || (logs.contains(offset) && !endsWithOther(next, end.batch()));
+  }
+
+  /**
+   * Whether compaction has since moved a deleted segment's last offsets to the segment that now
+   * starts the log. That segment then has no batch where the two overlap.
+   */
+  private boolean wasShortened(long base, long endOffset) throws IOException {
+    for (long later : logs.subSet(base, false, endOffset, false)) {
+      RecordBatch first = later <= start.logStartOffset() ? firstOf(later) : null;
+      if (first != null && first.baseOffset() >= endOffset && !hasDiverged(first)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

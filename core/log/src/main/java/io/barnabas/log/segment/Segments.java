@@ -1,5 +1,6 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.log.AbortedTransaction;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -149,11 +150,21 @@ public final class Segments {
     return replacement;
   }
 
-  /** Puts a segment in the place of neighbours, of which the first has the same base offset. */
+  /**
+   * @deprecated use {@link #replace(List, List)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public void replace(List<Segment> old, Segment replacing) {
-    int first = floorIndex(replacing.baseOffset());
+    replace(old, List.of(replacing));
+  }
+
+  /** Puts segments in the place of neighbours. Both lists start at the same base offset. */
+  @Internal
+  public void replace(List<Segment> old, List<Segment> replacing) {
+    int first = floorIndex(replacing.getFirst().baseOffset());
     all.subList(first, first + old.size()).clear();
-    all.add(first, replacing);
+    all.addAll(first, replacing);
     openSealed.removeAll(old);
     old.forEach(Segment::retire);
   }

@@ -1,5 +1,6 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -8,12 +9,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The files that take a cleaned segment into the log, under Kafka's names: written as {@code
  * .cleaned}, then {@code .swap}, then without a suffix. The log file is the last to become {@code
  * .swap} and the last to lose it. So a {@code .log.swap} that is there after a crash belongs to a
  * swap that was decided and is to be completed; without it, the other files are left-overs.
+ *
+ * <p>A second cleaned segment that starts at the end offset of the first belongs to the same swap.
+ * It is put in place first, while the first's {@code .log.swap} still records the decision.
  *
  * @param target the segment whose place is taken
  */
@@ -34,6 +40,12 @@ public record SwapFiles(SegmentPaths target) {
     return suffixed(target.timeIndex(), CLEANED);
   }
 
+  /** The files of another segment of the same log. */
+  @Internal
+  public SwapFiles at(long baseOffset) {
+    return new SwapFiles(new SegmentPaths(target.folder(), baseOffset));
+  }
+
   public static Path suffixed(Path file, String suffix) {
     return file.resolveSibling(file.getFileName() + suffix);
   }
@@ -52,11 +64,31 @@ public record SwapFiles(SegmentPaths target) {
    * @return the old log files, to be deleted when nothing hurries
    */
   public List<Path> swap(Volume volume, List<SegmentPaths> replaced) throws IOException {
-    for (Path file : List.of(target.offsetIndex(), target.timeIndex(), target.log())) {
-      volume.move(suffixed(file, CLEANED), suffixed(file, SWAP));
-    }
-    volume.syncDirectory(target.folder());
+    decide(volume);
     return complete(volume, replaced);
+  }
+
+  /** As {@link #swap(Volume, List)}, with a second cleaned segment that starts at an offset. */
+  @Internal
+  public List<Path> swap(Volume volume, List<SegmentPaths> replaced, long secondBase)
+      throws IOException {
+    Map<Boolean, List<SegmentPaths>> isSecond =
+        replaced.stream().collect(Collectors.partitioningBy(it -> it.baseOffset() >= secondBase));
+    decide(volume);
+    List<Path> doomed =
+        new ArrayList<>(at(secondBase).swap(volume, isSecond.getOrDefault(true, List.of())));
+    doomed.addAll(complete(volume, isSecond.getOrDefault(false, List.of())));
+    return doomed;
+  }
+
+  private void decide(Volume volume) throws IOException {
+    for (Path index : List.of(target.offsetIndex(), target.timeIndex())) {
+      if (volume.exists(suffixed(index, CLEANED))) { // a crash may have interrupted this loop
+        volume.move(suffixed(index, CLEANED), suffixed(index, SWAP));
+      }
+    }
+    volume.move(cleanedLog(), suffixed(target.log(), SWAP));
+    volume.syncDirectory(target.folder());
   }
 
   private List<Path> complete(Volume volume, List<SegmentPaths> replaced) throws IOException {
@@ -64,6 +96,11 @@ public record SwapFiles(SegmentPaths target) {
     LogFolder.deleteTransactionIndex(volume, target); // nothing that was aborted is left
     for (SegmentPaths paths : replaced) {
       Path old = suffixed(paths.log(), DELETED);
+      // A placeholder must not overwrite a large file, whose blocks would be freed while appends
+      // wait.
+      if (volume.exists(old) && isOneEmptyBatch(volume, paths.log())) {
+        old = suffixed(old, DELETED);
+      }
       volume.move(paths.log(), old);
       doomed.add(old);
       if (!paths.equals(target)) {
@@ -88,6 +125,11 @@ public record SwapFiles(SegmentPaths target) {
    */
   void resume(Volume volume, List<Long> bases) throws IOException {
     long endOffset = endOffset(volume);
+    SwapFiles second = at(endOffset);
+    if (endOffset > target.baseOffset() && second.isPlaceholder(volume)) {
+      second.decide(volume);
+      second.resume(volume, bases);
+    }
     List<SegmentPaths> replaced =
         bases.stream()
             .filter(base -> base == target.baseOffset() || isWithin(base, endOffset))
@@ -95,6 +137,16 @@ public record SwapFiles(SegmentPaths target) {
             .toList();
     for (Path old : complete(volume, replaced)) {
       volume.delete(old);
+    }
+  }
+
+  private boolean isPlaceholder(Volume volume) throws IOException {
+    return volume.exists(cleanedLog()) && isOneEmptyBatch(volume, cleanedLog());
+  }
+
+  private static boolean isOneEmptyBatch(Volume volume, Path file) throws IOException {
+    try (VolumeFile log = volume.open(file, OpenMode.READ)) {
+      return log.size() == RecordBatch.HEADER_BYTES;
     }
   }
 

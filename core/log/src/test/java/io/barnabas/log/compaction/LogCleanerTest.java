@@ -15,16 +15,22 @@ import io.barnabas.log.LogFixture;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.read.ReadResult;
+import io.barnabas.log.segment.Segment;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LogCleanerTest {
   private static final long SECOND_NS = 1_000_000_000L;
@@ -94,6 +100,59 @@ class LogCleanerTest {
     assertThat(contents()).containsExactly("b=2@3", "a=3@4");
     assertThat(log.cleanedOffset()).isPositive();
     assertThat(clean()).as("nothing is dirty any more").isFalse();
+  }
+
+  /** Apache Kafka would serve such a batch on its own after a rollback. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 10, 60})
+  void aCleaningLeavesNeitherAnEmptyBatchNorAGapBetweenSegments(int keys) {
+    Random chance = new Random(keys);
+    for (int round = 0; round < 3; round++) {
+      for (int i = 0; i < 100; i++) {
+        put("k" + chance.nextInt(keys), "v" + i);
+      }
+      pad();
+
+      assertThat(clean()).isTrue();
+
+      assertThat(contiguousBatches()).allMatch(batch -> batch.recordCount() > 0);
+    }
+  }
+
+  private List<RecordBatch> contiguousBatches() {
+    List<RecordBatch> batches = new ArrayList<>();
+    for (Segment segment : log.segments().all()) {
+      assertThat(segment.baseOffset())
+          .isEqualTo(batches.isEmpty() ? 0 : batches.getLast().nextOffset());
+      batches.addAll(fixture.read(log, segment.baseOffset(), 1 << 20));
+    }
+    return batches;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"300, CRASH", "900, CRASH", "300, FAIL", "900, FAIL"})
+  void aFaultWhileASegmentBoundaryMovesLeavesNoGap(int groupBytes, Fault fault) {
+    boolean isHit = true;
+    for (int operation = 1; isHit; operation++) {
+      fixture = new LogFixture(operation);
+      log = fixture.open(CONFIG, StartPoint.UNKNOWN);
+      for (int i = 0; i < 20; i++) {
+        put(i % 9 == 0 ? "kept" + i : "a", "v");
+      }
+      pad();
+      log.configure(CONFIG.withSegments(LogFixture.segmentsOf(groupBytes).segments()));
+      fixture.world.runFor(SECOND_NS);
+      long before = fixture.volume.operations();
+
+      isHit = crashesAt(operation, fault) || fixture.volume.operations() >= before + operation;
+      log = fixture.crash(log);
+      log.advanceHighWatermark(log.logEndOffset());
+
+      assertThat(contiguousBatches().getLast().nextOffset()).isEqualTo(22);
+      clean();
+      assertThat(contents()).containsExactly("kept0=v@0", "kept9=v@9", "kept18=v@18", "a=v@19");
+      assertThat(contiguousBatches()).allMatch(batch -> batch.recordCount() > 0);
+    }
   }
 
   @Test
@@ -286,7 +345,7 @@ class LogCleanerTest {
       }
       pad();
       fixture.world.runFor(SECOND_NS);
-      crashed = crashesAt(operation);
+      crashed = crashesAt(operation, Fault.CRASH);
       if (crashed) {
         crashes++;
         long end = log.logEndOffset();
@@ -301,9 +360,9 @@ class LogCleanerTest {
     assertThat(crashes).isGreaterThan(30);
   }
 
-  private boolean crashesAt(int operation) {
+  private boolean crashesAt(int operation, Fault fault) {
     long number = fixture.volume.operations() + operation;
-    fixture.volume.setFaults(FaultPlan.onOperation(number, Fault.CRASH));
+    fixture.volume.setFaults(FaultPlan.onOperation(number, fault));
     Lane lane = fixture.shard().disk().lane(77);
     log.planCleaning(lane)
         .thenCompose(plan -> log.clean(plan.orElseThrow(), lane, () -> CleanerLimits.DEFAULT));
