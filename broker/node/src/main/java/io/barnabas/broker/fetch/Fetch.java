@@ -279,7 +279,7 @@ public final class Fetch {
         request.isolationLevel() == READ_COMMITTED ? Reading.COMMITTED : Reading.AS_STORED,
         reader,
         new FetchOrigin(call.connection()),
-        !format.isAsStored());
+        format);
   }
 
   /** Followers say who they are in a place of its own from version 15 on (KIP-903). */

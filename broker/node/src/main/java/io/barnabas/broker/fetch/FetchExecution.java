@@ -8,7 +8,6 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.replication.Subscription;
 import io.barnabas.replication.fetch.FetchContext;
-import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.fetch.SessionPartition;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -121,20 +121,22 @@ final class FetchExecution {
         context.unsubscribe(entry);
       } else if (target.beginRead()) {
         readsUnderWay++;
-        read(batch, target, target.wanted());
+        read(batch, target);
       }
     }
     batch.send();
     endOneRead();
   }
 
-  private void read(PartitionBatch batch, FetchTarget target, FetchPartition wanted) {
+  private void read(PartitionBatch batch, FetchTarget target) {
     TopicPartition partition = Objects.requireNonNull(target.partition());
     Subscription subscription = context.subscribe(target.entry(), partitions.shardOf(partition));
     var question =
-        new FetchPartitionRead(wanted, target.followersHighWatermark(), limits, subscription);
+        new FetchPartitionRead(
+            target.position(), target.followersHighWatermark(), limits, subscription);
     Stages.whenDone(
-        target.inTime(batch.ask(partition, question), it -> it.data().data()),
+        target.inTime(
+            batch.ask(partition, question), late -> FetchTarget.close(late.data().data())),
         (result, failure) -> {
           if (failure == null) {
             target.succeed(result, question.advice(result));
@@ -146,19 +148,31 @@ final class FetchExecution {
   }
 
   private void onRead(FetchTarget target) {
-    // Old formats have no markers, so their consumer would ask for the same offset forever.
-    FetchPartition behind = limits.isConverted() ? target.behindMarkers() : null;
-    if (behind == null) {
+    // Replicas copy every batch: an empty batch may carry a producer's state.
+    boolean isReplica = limits.reader().isFollower() || limits.reader().isRepair();
+    CompletionStage<Boolean> skip = isReplica ? null : target.skipToRecords(limits, shard);
+    if (skip == null) {
       endOneRead();
       return;
     }
-    target.release();
-    shard.execute(
-        () -> {
-          PartitionBatch batch = new PartitionBatch(partitions, shard);
-          read(batch, target, behind);
-          batch.send();
+    Stages.whenDone(
+        skip,
+        (hasMoved, failure) -> {
+          if (failure != null) {
+            target.fail(failure);
+            endOneRead();
+          } else if (hasMoved) {
+            shard.execute(() -> readAgain(target));
+          } else {
+            endOneRead();
+          }
         });
+  }
+
+  private void readAgain(FetchTarget target) {
+    PartitionBatch batch = new PartitionBatch(partitions, shard);
+    read(batch, target);
+    batch.send();
   }
 
   private void endOneRead() {

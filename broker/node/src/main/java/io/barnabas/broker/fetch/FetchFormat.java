@@ -22,7 +22,7 @@ final class FetchFormat {
   private static final short FIRST_VERSION_OF_RACKS = 11;
 
   /** What the records of one batch may come to when they are unpacked for an old client. */
-  private static final int MAX_EXPANDED_BYTES = 128 << 20;
+  static final int MAX_EXPANDED_BYTES = 128 << 20;
 
   private static final int MAX_CONVERTED_BYTES = 8 << 20;
 
@@ -45,6 +45,14 @@ final class FetchFormat {
   /** Whether batches are sent as they are. */
   boolean isAsStored() {
     return magic == RecordBatch.MAGIC_V2;
+  }
+
+  /**
+   * Whether empty batches at the end of the log are sent, so that the consumer's lag can reach
+   * zero. kafka-python 2.0, which stops at version 4, fails on them.
+   */
+  boolean takesEmptyEnd() {
+    return version > FIRST_VERSION_OF_V2;
   }
 
   /** Whether a consumer says where it is, and can be sent to a replica that is nearer (KIP-392). */

@@ -16,4 +16,4 @@ record FetchLimits(
     Reading reading,
     Reader reader,
     FetchOrigin origin,
-    boolean isConverted) {}
+    FetchFormat format) {}

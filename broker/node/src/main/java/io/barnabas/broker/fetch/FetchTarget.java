@@ -9,31 +9,27 @@ import io.barnabas.environment.Lane;
 import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.integrity.ReadCheck;
+import io.barnabas.log.segment.Segment;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.record.RecordBatch;
-import io.barnabas.record.RecordBatches;
+import io.barnabas.replication.Reading;
 import io.barnabas.replication.ReplicaRead;
 import io.barnabas.replication.Subscription.Advice;
 import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.fetch.SessionPartition;
-import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One partition of a fetch, and what has been found there so far. To be used on the connection's
  * shard.
  */
 final class FetchTarget {
-  private static final Logger log = LoggerFactory.getLogger(FetchTarget.class);
-
   /** The disk may only be busy, and some clients show a storage error to the application. */
   private static final Failure LATE =
       new Failure(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the read is late");
@@ -42,6 +38,10 @@ final class FetchTarget {
   private final FetchPartition wanted;
   private final long followersHighWatermark;
   private final @Nullable TopicPartition partition;
+
+  /** What to read: as {@link #wanted}, but after the batches that were skipped. */
+  private FetchPartition position;
+
   private @Nullable Failure failure;
   private @Nullable ReplicaRead read;
   private @Nullable LateReads lateReads;
@@ -60,6 +60,7 @@ final class FetchTarget {
       @Nullable Failure failure) {
     this.entry = entry;
     this.wanted = wanted;
+    this.position = wanted;
     this.followersHighWatermark = followersHighWatermark;
     this.partition = partition;
     this.failure = failure;
@@ -81,6 +82,10 @@ final class FetchTarget {
 
   FetchPartition wanted() {
     return wanted;
+  }
+
+  FetchPartition position() {
+    return position;
   }
 
   /** -1 if the request tells none. */
@@ -153,32 +158,59 @@ final class FetchTarget {
     return read != null
         && read.data().isEmpty()
         && wanted.maxBytes() > 0
-        && wanted.fetchOffset() < read.lastStableOffset();
+        && position.fetchOffset() < read.lastStableOffset();
   }
 
   /**
-   * What to read in place of a remote block's rest that has only markers; null if it has records.
+   * Moves a consumer's {@link #position} past the {@link LeadingBatches} of the read, and completes
+   * with whether to read again. Null if the read is known to start with a record.
    */
-  @Nullable FetchPartition behindMarkers() {
-    MemoryFile block = remoteBlock();
-    if (block == null || !(data instanceof Outbound.FileBytes(FileSlice lent))) {
+  @Nullable CompletionStage<Boolean> skipToRecords(FetchLimits limits, Shard shard) {
+    ReplicaRead found = read;
+    if (found == null
+        || !(data instanceof Outbound.FileBytes(FileSlice slice))
+        || !LeadingBatches.mayLackRecords(found.data(), limits.format())) {
       return null;
     }
-    long next = wanted.fetchOffset();
-    for (RecordBatch batch :
-        RecordBatches.whole(block.range(lent.position(), lent.sizeBytes())[0])) {
-      if (!batch.isControl()) {
-        return null;
-      }
-      next = batch.nextOffset();
+    var leading = new LeadingBatches(slice, position.fetchOffset(), limits.format());
+    CompletionStage<Long> endOffset;
+    if (slice.file() instanceof MemoryFile) {
+      endOffset = CompletableFuture.completedStage(leading.endOffset());
+    } else {
+      VolumeFile file = slice.file().retain();
+      endOffset =
+          laneFor(slice, shard)
+              .submit(volume -> leading.endOffset(volume, found.data().check()))
+              .whenComplete((_, _) -> Segment.close(file));
     }
-    return new FetchPartition(
-        wanted.key(),
-        wanted.currentLeaderEpoch(),
-        next,
-        wanted.lastFetchedEpoch(),
-        wanted.logStartOffset(),
-        wanted.maxBytes());
+    long visibleOffset =
+        limits.reading() == Reading.COMMITTED ? found.lastStableOffset() : found.highWatermark();
+    return inTime(endOffset, _ -> {})
+        .thenApply(end -> (end < visibleOffset || !limits.format().takesEmptyEnd()) && moveTo(end));
+  }
+
+  private boolean moveTo(long offset) {
+    if (offset <= position.fetchOffset()) {
+      return false;
+    }
+    release();
+    // The last fetched epoch belongs to the client's offset, where the first read has checked it.
+    position =
+        new FetchPartition(
+            wanted.key(),
+            wanted.currentLeaderEpoch(),
+            offset,
+            -1,
+            wanted.logStartOffset(),
+            wanted.maxBytes());
+    return true;
+  }
+
+  private Lane laneFor(FileSlice slice, Shard shard) {
+    int key = wanted.key().partition();
+    Disk disk = shard.disk().of(slice.file());
+    boolean isWarm = slice.file().isInMemory(slice.position(), slice.sizeBytes());
+    return isWarm ? disk.lane(key) : disk.coldLane(key);
   }
 
   private @Nullable MemoryFile remoteBlock() {
@@ -202,9 +234,9 @@ final class FetchTarget {
     return LATE.equals(failure);
   }
 
-  /** Limits the wait for disk work; {@code dataOf} names what a late result holds open. */
-  <T> CompletionStage<T> inTime(CompletionStage<T> work, Function<T, Outbound.Piece> dataOf) {
-    return lateReads == null ? work : lateReads.limit(wanted, work, it -> close(dataOf.apply(it)));
+  /** Limits the wait for disk work; {@code discard} closes what a late result holds open. */
+  <T> CompletionStage<T> inTime(CompletionStage<T> work, Consumer<T> discard) {
+    return lateReads == null ? work : lateReads.limit(wanted, work, discard);
   }
 
   void succeed(ReplicaRead newRead, Advice newAdvice) {
@@ -260,12 +292,7 @@ final class FetchTarget {
       return null;
     }
     data = null;
-    int key = wanted.key().partition();
-    boolean isWarm = slice.file().isInMemory(slice.position(), slice.sizeBytes());
-    Disk disk = shard.disk().of(slice.file());
-    return inTime(
-            check.verify(isWarm ? disk.lane(key) : disk.coldLane(key), slice),
-            Outbound.FileBytes::new)
+    return inTime(check.verify(laneFor(slice, shard), slice), late -> Segment.close(late.file()))
         .handle(
             outcome(
                 (intact, failure) ->
@@ -280,7 +307,7 @@ final class FetchTarget {
     // From here on the file is closed by who reads it.
     data = null;
     Lane lane = shard.disk().of(slice.file()).coldLane(wanted.key().partition());
-    return inTime(lane.submit(_ -> slice.load()), Outbound.Bytes::new)
+    return inTime(lane.submit(_ -> slice.load()), _ -> {})
         .handle(
             outcome(
                 (bytes, failure) ->
@@ -315,13 +342,9 @@ final class FetchTarget {
     data = null;
   }
 
-  private static void close(Outbound.@Nullable Piece data) {
+  static void close(Outbound.@Nullable Piece data) {
     if (data instanceof Outbound.FileBytes(FileSlice slice)) {
-      try {
-        slice.file().close();
-      } catch (IOException e) {
-        log.warn("A segment file did not close: {}", String.valueOf(e));
-      }
+      Segment.close(slice.file());
     }
   }
 }
