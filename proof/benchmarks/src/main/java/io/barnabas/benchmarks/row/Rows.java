@@ -227,6 +227,7 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             FIRST_READS,
             SteadyRows.OWN_BROKERS,
             SteadyRows.HALVES,
+            FootprintRow.ALL,
             List.of(CLIENTS, BEYOND_MEMORY),
             restarts)
         .flatMap(List::stream)

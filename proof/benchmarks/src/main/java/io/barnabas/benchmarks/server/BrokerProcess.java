@@ -51,11 +51,17 @@ public final class BrokerProcess implements AutoCloseable {
 
   /** Starts a broker on an empty folder under {@code parent} and waits for its first answer. */
   public static BrokerProcess start(Contestant contestant, Path parent) throws IOException {
+    return start(contestant, parent, List.of());
+  }
+
+  /** Starts it with the words of {@code launcher} before its command. */
+  public static BrokerProcess start(Contestant contestant, Path parent, List<String> launcher)
+      throws IOException {
     Files.createDirectories(parent);
     Path folder = Files.createTempDirectory(parent, "broker");
     int port = freePort();
     return start(
-        contestant.prepare(folder, port),
+        Stream.concat(launcher.stream(), contestant.prepare(folder, port).stream()).toList(),
         folder,
         new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
   }
