@@ -101,6 +101,11 @@ final class ListedFolder implements Volume, Closeable {
     return entries;
   }
 
+  @Override
+  public List<Entry> list(Path path, String suffix) throws IOException {
+    return volume.list(path, suffix);
+  }
+
   /** Drops the cache before a change, because an open segment keeps its space after deletion. */
   private Volume changing() throws IOException {
     close();

@@ -7,6 +7,7 @@ import io.barnabas.environment.Lane;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.log.directory.FolderOwner;
 import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.integrity.ReadCheck;
 import io.barnabas.log.read.ReadResult;
@@ -95,7 +96,8 @@ public record LocalTier(PartitionLog log) {
       Volume volume, LogIdentity log, long offset, ByteBuffer producers, FileChange otherFiles)
       throws IOException {
     SegmentPaths first = new SegmentPaths(log.folder(), offset);
-    volume.createDirectoriesDurably(log.folder());
+    new FolderOwner(volume, log).create();
+    volume.syncDirectory(log.directory());
     volume.replace(
         log.folder().resolve(PartitionMetadata.FILE_NAME),
         new PartitionMetadata(log.topicId()).encode());

@@ -311,6 +311,11 @@ public final class RestoreCommand implements Runnable {
     boolean isOnlyVoter = folder.isOnlyVoter(standalone);
     LogDirectories directories = new LogDirectories(server);
     requireUnused(directories, folder, target.clusterId());
+    if (server.storage().logDirs().stream().map(Path::of).anyMatch(CollidingTopics::ignoresCase)) {
+      var trial = new ClusterRestore(shard, store, server, _ -> {});
+      CollidingTopics.refuse(
+          await(shard, () -> trial.run(target, ClusterRestore.Mode.DRY_RUN)).topics());
+    }
     ClusterImage image = restore.get();
     directories.format(unformatted(server, target.clusterId()), target.clusterId());
     boolean hasFirstVoter;

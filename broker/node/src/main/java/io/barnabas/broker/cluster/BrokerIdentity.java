@@ -181,6 +181,9 @@ final class BrokerIdentity {
             List.of(JOURNAL, ClusterState.FEATURE, FeatureRange.groupAcls()),
             optionalFeatures,
             diskFeatures,
+            logDirs.directories().stream().anyMatch(LogDirectory::ignoresCase)
+                ? List.of(FeatureRange.caseInsensitiveFiles())
+                : List.<FeatureRange>of(),
             new FailureDetection(config).features())
         .flatMap(List::stream)
         .map(

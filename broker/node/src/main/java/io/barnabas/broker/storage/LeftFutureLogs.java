@@ -3,6 +3,7 @@ package io.barnabas.broker.storage;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.PartitionFolder;
@@ -83,7 +84,7 @@ record LeftFutureLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
     return shard
         .disk()
         .laneOf(directory.path())
-        .submit(volume -> promote(volume, copy, target, topicId))
+        .submit(volume -> promote(volume, new LogIdentity(copy, partition, topicId), target))
         .thenAccept(
             isPromoted -> {
               if (isPromoted) {
@@ -95,13 +96,12 @@ record LeftFutureLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
             });
   }
 
-  private static boolean promote(Volume volume, Path copy, Path target, Uuid topicId)
-      throws IOException {
-    if (!volume.exists(copy.resolve(PartitionMetadata.FILE_NAME))
-        || StrayLogs.isStray(volume, copy, Optional.of(topicId))) {
+  private static boolean promote(Volume volume, LogIdentity copy, Path target) throws IOException {
+    if (!volume.exists(copy.folder().resolve(PartitionMetadata.FILE_NAME))
+        || StrayLogs.isStray(volume, copy)) {
       return false;
     }
-    volume.move(copy, target);
+    volume.move(copy.folder(), target);
     volume.syncDirectory(target.resolveSibling(""));
     return true;
   }

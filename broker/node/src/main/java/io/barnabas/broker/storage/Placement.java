@@ -9,6 +9,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Maps partitions to the directories that have a folder of them: one, if nothing went wrong. */
 final class Placement {
@@ -58,6 +61,16 @@ final class Placement {
 
   void expect(TopicPartition partition, LogDirectory target) {
     moveTargets.computeIfAbsent(partition, _ -> new HashSet<>()).add(target);
+  }
+
+  /** Tests whether a listed folder may be in use, under any spelling that leads to it. */
+  Predicate<TopicPartition> mayBeIn(LogDirectory directory) {
+    Set<String> names =
+        directory.ignoresCase() ? new TreeSet<>(String.CASE_INSENSITIVE_ORDER) : new HashSet<>();
+    Stream.concat(directoriesOf.keySet().stream(), moveTargets.keySet().stream())
+        .filter(it -> mayBeIn(it, directory))
+        .forEach(it -> names.add(it.toString()));
+    return it -> names.contains(it.toString());
   }
 
   boolean mayBeIn(TopicPartition partition, LogDirectory directory) {

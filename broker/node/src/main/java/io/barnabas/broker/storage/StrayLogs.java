@@ -4,7 +4,9 @@ import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.directory.FolderOwner;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.directory.PartitionMetadata;
@@ -23,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Gatherers;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,7 +60,7 @@ public final class StrayLogs {
 
   /** Completes when all are put aside; what is to be deleted goes after that. */
   public CompletionStage<Void> clear() {
-    return Stages.all(logDirs.directories(), this::clear)
+    return Stages.all(logDirs.directories(), it -> placeByOwner(it).thenCompose(_ -> clear(it)))
         .thenCompose(_ -> new DuplicateLogs(shard, logDirs, given).resolve())
         .thenCompose(_ -> new LeftFutureLogs(shard, logDirs, given).settle());
   }
@@ -75,7 +76,7 @@ public final class StrayLogs {
             folders -> {
               Map<TopicPartition, Optional<Uuid>> stale = new LinkedHashMap<>();
               LogDirs.partitionsIn(folders).stream()
-                  .filter(it -> !logDirs.placement().mayBeIn(it, directory))
+                  .filter(logDirs.placement().mayBeIn(directory).negate())
                   .forEach(it -> stale.put(it, Optional.empty()));
               return putAside(shard, directory.path(), stale);
             });
@@ -93,10 +94,50 @@ public final class StrayLogs {
   /** Puts aside the other logs of a directory that is opened late; completes with what is left. */
   CompletionStage<Map<TopicPartition, Optional<Uuid>>> keepAwaited(
       LogDirectory directory, List<TopicPartition> found) {
-    Map<TopicPartition, Optional<Uuid>> expected = awaited(found);
-    return putAside(shard, directory.path(), expected)
-        .thenAccept(strays -> strays.forEach(expected::remove))
-        .thenApply(_ -> expected);
+    return owners(directory, found)
+        .thenApply(this::awaited)
+        .thenCompose(
+            expected ->
+                putAside(shard, directory.path(), expected)
+                    .thenAccept(strays -> strays.forEach(expected::remove))
+                    .thenApply(_ -> expected));
+  }
+
+  /**
+   * Identifies listed folders by topic id, since a file system that ignores case may not preserve
+   * it.
+   */
+  private CompletionStage<List<TopicPartition>> owners(
+      LogDirectory directory, List<TopicPartition> listed) {
+    return directory.ignoresCase()
+        ? shard
+            .disk()
+            .laneOf(directory.path())
+            .submit(
+                volume -> listed.stream().map(it -> owner(volume, directory.path(), it)).toList())
+        : CompletableFuture.completedStage(listed);
+  }
+
+  private TopicPartition owner(Volume volume, Path directory, TopicPartition listed) {
+    return FolderOwner.topicIdIn(volume, directory.resolve(listed.toString()))
+        .map(id -> given.image().topics().find(id))
+        .filter(topic -> topic.name().equalsIgnoreCase(listed.topic()))
+        .map(topic -> new TopicPartition(topic.name(), listed.partition()))
+        .orElse(listed);
+  }
+
+  private CompletionStage<Void> placeByOwner(LogDirectory directory) {
+    List<TopicPartition> listed = List.copyOf(logDirs.placement().in(directory));
+    return owners(directory, listed)
+        .thenAccept(
+            owners -> {
+              for (int i = 0; i < listed.size(); i++) {
+                if (!owners.get(i).equals(listed.get(i))) {
+                  logDirs.placement().remove(listed.get(i), directory);
+                  logDirs.placement().add(owners.get(i), directory);
+                }
+              }
+            });
   }
 
   private CompletionStage<Void> clear(LogDirectory directory) {
@@ -189,7 +230,8 @@ public final class StrayLogs {
     List<TopicPartition> strays = new ArrayList<>();
     for (Map.Entry<TopicPartition, Optional<Uuid>> entry : expected) {
       Path folder = directory.resolve(entry.getKey().toString());
-      if (isStray(volume, folder, entry.getValue())) {
+      Optional<Uuid> id = entry.getValue();
+      if (id.isEmpty() || isStray(volume, new LogIdentity(folder, entry.getKey(), id.get()))) {
         log.warn("{} is not the log of a current replica; it is kept as a stray", folder);
         volume.move(folder, directory.resolve(entry.getKey() + suffix));
         strays.add(entry.getKey());
@@ -201,41 +243,25 @@ public final class StrayLogs {
     return strays;
   }
 
-  static boolean isStray(Volume volume, Path folder, Optional<Uuid> expected) {
-    if (expected.isEmpty()) {
-      return true;
-    }
-    Uuid found =
-        topicIdIn(
-            volume,
-            folder.resolve(PartitionMetadata.FILE_NAME),
-            new PartitionMetadata(expected.get()));
-    return found != null && !found.equals(expected.get());
-  }
-
-  /**
-   * Null where the folder does not say, as one that was cut off at its creation. What can't be read
-   * keeps this one log from being opened, not the broker from starting.
-   */
-  private static @Nullable Uuid topicIdIn(Volume volume, Path file, PartitionMetadata expected) {
+  /** An unreadable topic id keeps only this log from opening, not the broker from starting. */
+  static boolean isStray(Volume volume, LogIdentity identity) throws IOException {
+    Path file = identity.folder().resolve(PartitionMetadata.FILE_NAME);
+    PartitionMetadata expected = new PartitionMetadata(identity.topicId());
     try {
       ByteBuffer content = volume.readFully(file);
       if (content.equals(expected.encode())) {
-        return expected.topicId();
+        return false;
       }
-      if (expected.isGarbledIn(content.duplicate())) {
+      if (expected.isGarbledIn(content)) {
         log.error("{} is corrupt, and is written again", file);
         volume.replace(file, expected.encode());
-        return expected.topicId();
       }
-      return PartitionMetadata.isTorn(content)
-          ? null
-          : PartitionMetadata.decode(file, content).topicId();
     } catch (NoSuchFileException e) {
-      return null;
+      return false;
     } catch (IOException e) {
       log.warn("Whose log it is can't be read: {}", e.toString());
-      return null;
+      return false;
     }
+    return new FolderOwner(volume, identity).isForeign();
   }
 }

@@ -1,11 +1,11 @@
 package io.barnabas.broker.takeover;
 
 import io.barnabas.environment.Volume;
-import io.barnabas.log.MalformedFileException;
+import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.DirectorySummary;
+import io.barnabas.log.directory.FolderOwner;
 import io.barnabas.log.directory.PartitionFolder;
-import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.takeover.Finding;
@@ -66,13 +66,7 @@ final class LogReview {
     if (topic == null || topic.partition(partition.partition()) == null) {
       return true;
     }
-    Path file = path.resolve(PartitionMetadata.FILE_NAME);
-    try {
-      return volume.exists(file)
-          && !PartitionMetadata.decode(file, volume.readFully(file)).topicId().equals(topic.id());
-    } catch (MalformedFileException e) {
-      return false; // as one that was cut off at its creation
-    }
+    return new FolderOwner(volume, new LogIdentity(path, partition, topic.id())).isForeign();
   }
 
   private List<Finding> findings() {

@@ -134,6 +134,12 @@ public final class SimulatedCluster {
     return world.network().link(machines.get(from).volume, machines.get(to).volume);
   }
 
+  /** Gives a node that has yet to start a disk whose file names ignore case. */
+  public void ignoreCase(int node) {
+    machines.put(node, new Machine(world.newVolume(SimulatedBroker.ROOT)));
+    volume(node).ignoreCase();
+  }
+
   /** A node's disk, which may be made to fail. */
   public SimulatedVolume volume(int node) {
     return machines.get(node).volume;

@@ -9,6 +9,8 @@ import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.message.CreateTopicsResponse.CreatableTopicResult;
+import io.barnabas.protocol.message.DeleteRecordsRequest;
+import io.barnabas.protocol.message.DeleteRecordsResponse;
 import io.barnabas.protocol.message.DeleteTopicsRequest;
 import io.barnabas.protocol.message.DeleteTopicsResponse;
 import io.barnabas.protocol.message.ProduceRequest;
@@ -52,6 +54,19 @@ public record Topics(WireClient client) {
     DeleteTopicsResponse deleted =
         client.ask(5, new DeleteTopicsRequest().topicNames(List.of(name)));
     assertThat(deleted.responses().getFirst().errorCode()).isZero();
+  }
+
+  /** Deletes records of the first partition. */
+  public DeleteRecordsResponse.DeleteRecordsPartitionResult deleteRecords(
+      String name, long beforeOffset) {
+    var topic =
+        new DeleteRecordsRequest.DeleteRecordsTopic()
+            .name(name)
+            .partitions(
+                List.of(new DeleteRecordsRequest.DeleteRecordsPartition().offset(beforeOffset)));
+    DeleteRecordsResponse response =
+        client.ask(2, new DeleteRecordsRequest().timeoutMs(30_000).topics(List.of(topic)));
+    return response.topics().getFirst().partitions().getFirst();
   }
 
   /** A batch of one record without key, with a value of this many bytes. */

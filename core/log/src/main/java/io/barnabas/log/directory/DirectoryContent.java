@@ -36,6 +36,7 @@ record DirectoryContent(
     Optional<MetaProperties> metaProperties,
     Map<CheckpointFile, Map<TopicPartition, Long>> checkpoints,
     boolean lacksLogStarts,
+    boolean ignoresCase,
     List<PartitionFolder> folders) {
   private static final Logger LOG = LoggerFactory.getLogger(DirectoryContent.class);
   static final String LOCK_FILE = ".lock";
@@ -82,6 +83,7 @@ record DirectoryContent(
       checkpoints.put(CheckpointFile.LOG_START_OFFSET, logStartsByEpochs(volume, path, folders));
     }
     Optional<MetaProperties> metaProperties = MetaProperties.read(volume, path);
+    boolean ignoresCase = FolderOwner.ignoresCase(volume, path);
     // Last, so that the mark is still there where something else can't be read.
     deleteMark(volume, path, earlier.mark().isPresent());
     return new DirectoryContent(
@@ -92,6 +94,7 @@ record DirectoryContent(
         metaProperties,
         checkpoints,
         lacksLogStarts,
+        ignoresCase,
         folders);
   }
 

@@ -93,6 +93,12 @@ public final class LogDirectory {
     return content.metaProperties();
   }
 
+  /** Whether names that differ only in case lead to the same file here. */
+  @Internal
+  public boolean ignoresCase() {
+    return content.ignoresCase();
+  }
+
   public boolean wasCleanShutdown() {
     return content.wasCleanShutdown();
   }

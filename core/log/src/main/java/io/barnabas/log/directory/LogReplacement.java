@@ -36,7 +36,8 @@ public record LogReplacement(LogIdentity old, LogIdentity copy, LogIdentity targ
       return true;
     }
     if (volume.exists(old.folder())) {
-      LogFolder.moveDurably(volume, old.folder(), doomed);
+      new FolderOwner(volume, old).moveTo(doomed);
+      volume.syncDirectory(old.directory());
     }
     try {
       LogFolder.moveDurably(volume, copy.folder(), target.folder());

@@ -41,8 +41,17 @@ public record PartitionFolder(String name, TopicPartition topicPartition, Kind k
 
   /** The name a log gets before it is deleted; a long topic name is cut to fit a file name. */
   public static String deletedName(TopicPartition topicPartition, UUID unique) {
+    return suffixed(topicPartition, unique, "delete");
+  }
+
+  /** The name of a folder that is set aside; a long topic name is cut to fit a file name. */
+  static String strayName(TopicPartition topicPartition, UUID unique) {
+    return suffixed(topicPartition, unique, "stray");
+  }
+
+  private static String suffixed(TopicPartition topicPartition, UUID unique, String kind) {
     String suffix =
-        "-%d.%s-delete".formatted(topicPartition.partition(), unique.toString().replace("-", ""));
+        "-%d.%s-%s".formatted(topicPartition.partition(), unique.toString().replace("-", ""), kind);
     String topic = topicPartition.topic();
     return topic.substring(0, Math.min(topic.length(), MAX_NAME_CHARS - suffix.length())) + suffix;
   }

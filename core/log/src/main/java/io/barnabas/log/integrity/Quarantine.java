@@ -6,6 +6,7 @@ import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.directory.FolderOwner;
 import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.segment.FileCopy;
 import io.barnabas.log.segment.LogFolder;
@@ -85,9 +86,7 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
   /** Renames the log's folder, durably; may be repeated after a failure. */
   @Override
   public void make(Volume volume) throws IOException {
-    if (volume.exists(log.folder())) {
-      volume.move(log.folder(), folder());
-    }
+    new FolderOwner(volume, log).moveTo(folder());
     volume.syncDirectory(log.directory());
   }
 
@@ -144,7 +143,8 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
       if (reason == Reason.CORRUPT
           && same.matcher(entry.name()).matches()
           && !path.equals(folder())) {
-        volume.deleteRecursively(path);
+        new FolderOwner(volume, new LogIdentity(path, log.topicPartition(), log.topicId()))
+            .delete();
       }
     }
   }

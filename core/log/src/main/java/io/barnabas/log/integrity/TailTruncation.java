@@ -5,6 +5,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.StartPoint;
+import io.barnabas.log.directory.FolderOwner;
 import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.segment.BatchScanner;
 import io.barnabas.log.segment.FileCopy;
@@ -49,6 +50,7 @@ public record TailTruncation(LogIdentity log, long timeMs, long offset, Rest res
     if (!volume.exists(log.folder())) {
       return Optional.empty();
     }
+    new FolderOwner(volume, log).require();
     // Sync first: a deleted marker could otherwise reappear and truncate newer records.
     volume.syncDirectory(log.folder());
     return volume.list(log.folder()).stream()

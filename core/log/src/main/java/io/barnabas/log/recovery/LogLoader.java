@@ -11,6 +11,7 @@ import io.barnabas.log.LogIdentity;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.directory.FolderOwner;
 import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.EpochCheckpoint;
@@ -86,6 +87,7 @@ public final class LogLoader {
     if (!config.flush().journaled() || journaled.isDamaged() || start.cleanShutdown()) {
       return false;
     }
+    new FolderOwner(volume, identity).require();
     long offset =
         journaled.appends().isEmpty()
             ? Long.MAX_VALUE
@@ -297,14 +299,16 @@ public final class LogLoader {
     if (content.equals(expected.encode())) {
       return false;
     }
+    FolderOwner owner = new FolderOwner(volume, identity);
     if (PartitionMetadata.isTorn(content)) {
-      volume.createDirectories(identity.folder());
-      markStart(volume);
-      try (VolumeFile opened = volume.open(file, OpenMode.TRUNCATE)) {
-        opened.write(0, expected.encode());
+      boolean hasId = owner.create();
+      markStart(volume, hasId);
+      if (!hasId) {
+        owner.writeId();
       }
       return true;
     }
+    owner.require();
     PartitionMetadata found = PartitionMetadata.decode(file, content);
     if (!found.equals(expected)) {
       throw new MalformedFileException(
@@ -317,8 +321,8 @@ public final class LogLoader {
    * After a full truncation the checkpoints and the journal may still tell of the old log. An empty
    * segment overrules them, and fits on a full disk.
    */
-  private void markStart(Volume volume) throws IOException {
-    if (start.logStartOffset() > 0 && volume.list(identity.folder()).isEmpty()) {
+  private void markStart(Volume volume, boolean isNew) throws IOException {
+    if (start.logStartOffset() > 0 && (isNew || volume.list(identity.folder()).isEmpty())) {
       volume
           .open(new SegmentPaths(identity.folder(), start.logStartOffset()).log(), OpenMode.WRITE)
           .close();

@@ -6,10 +6,9 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.LogLanes;
+import io.barnabas.log.directory.FolderOwner;
 import io.barnabas.log.directory.PartitionFolder;
-import io.barnabas.log.segment.LogFolder;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 
@@ -37,10 +36,7 @@ public final class LogDeletion {
   /** An earlier attempt may have moved the folder, and then failed to make that durable. */
   private static void moveAway(Volume volume, LogIdentity identity, Path doomed)
       throws IOException {
-    try {
-      LogFolder.moveDurably(volume, identity.folder(), doomed);
-    } catch (NoSuchFileException moved) {
-      volume.syncDirectory(identity.directory());
-    }
+    new FolderOwner(volume, identity).moveTo(doomed);
+    volume.syncDirectory(identity.directory());
   }
 }

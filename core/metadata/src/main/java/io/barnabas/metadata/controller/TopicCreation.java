@@ -107,7 +107,7 @@ record TopicCreation(BrokerConfig broker, Randomness randomness, Clock clock) {
       PartitionLimit limit,
       MetadataLimit configLimit,
       PolicyReview review) {
-    TopicNameRules.check(topic.name(), image.topics());
+    TopicNameRules.check(topic.name(), image);
     BrokerConfig effective = EffectiveConfig.of(broker, image);
     Map<String, String> configs = configs(image, topic, effective);
     List<List<Integer>> replicas =

@@ -1,8 +1,16 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.CoordinatorTopics;
+import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.TopicsImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for topics' names, Kafka's. */
@@ -18,7 +26,8 @@ public final class TopicNameRules {
   }
 
   /** Checks the name of a new topic. */
-  static void check(String name, TopicsImage topics) {
+  static void check(String name, ClusterImage image) {
+    TopicsImage topics = image.topics();
     if (topics.find(name) != null) {
       throw new RefusedException(
           ErrorCode.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists.");
@@ -27,6 +36,32 @@ public final class TopicNameRules {
     String collision = topics.findCollision(name);
     if (collision != null) {
       throw invalid("Topic '" + name + "' collides with existing topic: " + collision);
+    }
+    Stream.concat(topics.spellingsOf(name), reservedSpelling(name).stream())
+        .sorted()
+        .findFirst()
+        .ifPresent(other -> requireCaseSensitiveBrokers(name, other, image));
+  }
+
+  /** An internal topic needs its folders even if it does not exist yet. */
+  private static Optional<String> reservedSpelling(String name) {
+    return Optional.of(name.toLowerCase(Locale.ROOT))
+        .filter(
+            it -> !it.equals(name) && (it.equals(METADATA_LOG) || CoordinatorTopics.contains(it)));
+  }
+
+  /** Checks all brokers, because a reassignment may bring both topics to any of them. */
+  private static void requireCaseSensitiveBrokers(String name, String other, ClusterImage image) {
+    List<Integer> brokers =
+        image.brokers().values().stream()
+            .filter(it -> it.features().contains(FeatureRange.caseInsensitiveFiles()))
+            .map(BrokerRegistration::id)
+            .sorted()
+            .toList();
+    if (!brokers.isEmpty()) {
+      throw invalid(
+          "Topic '%s' collides with topic '%s', because file names ignore case on the brokers %s. Choose another name."
+              .formatted(name, other, brokers));
     }
   }
 

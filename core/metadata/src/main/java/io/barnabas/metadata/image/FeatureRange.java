@@ -45,6 +45,12 @@ public record FeatureRange(String name, short lowest, short highest) {
     return new FeatureRange("barnabas.scheduling", (short) 0, (short) 1);
   }
 
+  /** A broker registers with it if file names ignore case in one of its log directories. */
+  @Internal
+  public static FeatureRange caseInsensitiveFiles() {
+    return new FeatureRange("barnabas.case.insensitive.files", (short) 0, (short) 1);
+  }
+
   /** A node's range of one feature. A node that does not name it can only be without it. */
   public static FeatureRange find(List<FeatureRange> ranges, String name) {
     return ranges.stream()

@@ -5,6 +5,7 @@ import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
+import io.barnabas.log.directory.FolderOwner;
 import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.RecordBatch;
@@ -101,7 +102,7 @@ final class DownloadedSegments {
     volume.replace(folder.resolve(LeaderEpochs.FILE_NAME), epochs.encode());
     volume.replace(
         folder.resolve(PartitionMetadata.FILE_NAME), new PartitionMetadata(log.topicId()).encode());
-    volume.deleteRecursively(log.folder());
+    new FolderOwner(volume, log).delete();
     volume.move(folder, log.folder());
     volume.syncDirectory(log.directory());
   }

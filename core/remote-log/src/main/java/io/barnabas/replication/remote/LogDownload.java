@@ -11,6 +11,7 @@ import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.StartPoint;
+import io.barnabas.log.directory.FolderOwner;
 import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.RecordBatch;
@@ -91,6 +92,7 @@ final class LogDownload implements RemoteLogs.Download {
   }
 
   private boolean hasSegments(Volume volume) throws IOException {
+    new FolderOwner(volume, log).require();
     return volume.exists(log.folder())
         && volume.list(log.folder()).stream().anyMatch(it -> it.name().endsWith(SegmentPaths.LOG));
   }

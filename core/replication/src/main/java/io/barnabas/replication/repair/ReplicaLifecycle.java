@@ -20,6 +20,7 @@ import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.directory.FolderOwner;
 import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.EpochCheckpoint;
 import io.barnabas.log.integrity.MissingSegments;
@@ -45,6 +46,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -793,6 +795,12 @@ public final class ReplicaLifecycle {
    * and must not block the journal.
    */
   private CompletionStage<LeaderEpochs> inspect(Throwable failure) {
+    if (FolderOwner.ForeignFolderException.isCauseOf(failure)) {
+      LogIdentity log = identity();
+      UUID unique = shard.randomness().nextUuid();
+      return change(it -> new FolderOwner(it, log).setAsideEarlierTopic(unique))
+          .thenApply(_ -> new LeaderEpochs());
+    }
     ShardJournal journal = host.journal();
     if (Corruption.in(failure).isEmpty()) {
       return CompletableFuture.completedStage(new LeaderEpochs());

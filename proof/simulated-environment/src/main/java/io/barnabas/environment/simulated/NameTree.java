@@ -7,6 +7,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,11 +16,16 @@ import org.jspecify.annotations.Nullable;
 /** The folders and names of a simulated volume, below a root that is always there. */
 final class NameTree {
   private final Path rootPath;
-  private final Node.Folder root = new Node.Folder();
+  private final Node.Folder root = new Node.Folder(Comparator.naturalOrder());
   private final NameChanges changes = new NameChanges();
+  private Comparator<String> order = Comparator.naturalOrder();
 
   NameTree(Path rootPath) {
     this.rootPath = rootPath;
+  }
+
+  void ignoreCase() {
+    order = String.CASE_INSENSITIVE_ORDER;
   }
 
   @Nullable Node find(Path path) {
@@ -91,7 +97,7 @@ final class NameTree {
       throw new NoSuchFileException(path + " is not below " + rootPath);
     }
     createFolders(parent);
-    changes.make(slot(path).put(new Node.Folder()));
+    changes.make(slot(path).put(new Node.Folder(order)));
   }
 
   void move(Path from, Path to) throws IOException {

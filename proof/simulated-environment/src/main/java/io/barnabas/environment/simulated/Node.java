@@ -1,5 +1,6 @@
 package io.barnabas.environment.simulated;
 
+import java.util.Comparator;
 import java.util.TreeMap;
 
 /** Holds what a name of a simulated volume stands for. */
@@ -8,10 +9,15 @@ sealed interface Node {
   /** A folder; ordered, so that walking it is the same in every run. */
   final class Folder implements Node {
     /** The names as programs see them. */
-    TreeMap<String, Node> names = new TreeMap<>();
+    TreeMap<String, Node> names;
 
     /** The names that a crash leaves. */
-    final TreeMap<String, Node> durableNames = new TreeMap<>();
+    final TreeMap<String, Node> durableNames;
+
+    Folder(Comparator<String> order) {
+      names = new TreeMap<>(order);
+      durableNames = new TreeMap<>(order);
+    }
   }
 
   /** A file, which may have lost its name and still be open. */

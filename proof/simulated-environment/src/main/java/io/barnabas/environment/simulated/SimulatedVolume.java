@@ -71,6 +71,11 @@ public final class SimulatedVolume implements Volume {
     return trace;
   }
 
+  /** Makes the folders that are created from now on ignore case, as on macOS and Windows. */
+  public void ignoreCase() {
+    tree.ignoreCase();
+  }
+
   /** How operations go from now on. */
   public void setFaults(FaultPlan plan) {
     faults = plan;

@@ -131,7 +131,8 @@ final class ProxyTopics {
     if (collides(topic)) {
       throw new HttpError(
           40401,
-          "Topic not found: %s collides with a name that differs in '.' and '_'".formatted(name));
+          "Topic not found: %s collides with a name that differs in '.' and '_', or in case"
+              .formatted(name));
     }
     return topic;
   }

@@ -1,0 +1,47 @@
+package io.barnabas.cli.metadata;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.image.TopicsImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/** Keeps a restore from bringing topics that differ only in case to a disk that ignores case. */
+final class CollidingTopics {
+  private CollidingTopics() {}
+
+  /** Probes the nearest existing folder, because a log directory may not be formatted yet. */
+  static boolean ignoresCase(Path directory) {
+    Path parent = directory.toAbsolutePath().getParent();
+    if (!Files.exists(directory) && parent != null) {
+      return ignoresCase(parent);
+    }
+    try {
+      Path probe = Files.createTempFile(directory, ".case", ".tmp");
+      boolean isFound =
+          Files.exists(
+              probe.resolveSibling(String.valueOf(probe.getFileName()).toUpperCase(Locale.ROOT)));
+      Files.delete(probe);
+      return isFound;
+    } catch (IOException e) {
+      return false; // formatting reports a directory that can't be written
+    }
+  }
+
+  static void refuse(TopicsImage topics) {
+    List<String> names =
+        topics.all().stream()
+            .map(TopicImage::name)
+            .filter(it -> topics.spellingsOf(it).count() > 1)
+            .sorted()
+            .toList();
+    if (!names.isEmpty()) {
+      throw new ClientException(
+          "file names ignore case in log.dirs, so the topics %s would share folders. Use a case-sensitive disk, or leave one of each pair out with --without"
+              .formatted(names));
+    }
+  }
+}
