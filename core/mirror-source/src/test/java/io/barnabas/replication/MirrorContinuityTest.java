@@ -117,6 +117,22 @@ class MirrorContinuityTest extends MirrorFixture {
     assertFailed("tombstones", 1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"22,COPYING", "24,FAILED"})
+  void aClockThatWasAheadHidesNoOutageFromALeaderWithoutArrivalTimes(int hours, Phase phase) {
+    deleteRetentionMs = 24 * 3_600_000L;
+    compact();
+    long arrivedMs = wallMs() - hours * 3_600_000L;
+    sinceMs = arrivedMs - 10 * 3_600_000L;
+    source.timestampMs = arrivedMs + 3_000_000;
+    isr = List.of(2);
+    follow(0);
+    appendAfterAGap();
+    elect();
+
+    assertThat(progress().phase()).isEqualTo(phase);
+  }
+
   @Test
   void aPauseAfterAnElectionCountsOnce() {
     source.append("a");

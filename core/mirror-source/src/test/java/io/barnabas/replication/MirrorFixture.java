@@ -2,6 +2,7 @@ package io.barnabas.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LogConfig;
 import io.barnabas.protocol.mirror.MirrorProgress;
@@ -15,12 +16,15 @@ import io.barnabas.replication.mirror.SourceLink;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** One mirror partition and its scripted source. */
 abstract class MirrorFixture {
   final ScriptedCluster cluster = new ScriptedCluster();
   final ScriptedSource source = new ScriptedSource();
-  final ShardMirrors mirrors = new ShardMirrors(cluster.process.shards().getFirst());
+  final ShardMirrors mirrors =
+      new ShardMirrors(cluster.process.shards().getFirst(), (_, _, gaps) -> store(gaps));
   final SourceLink link =
       new SourceLink(
           "old",
@@ -38,6 +42,17 @@ abstract class MirrorFixture {
   int leader = 1;
   long sinceMs;
   Replica replica;
+  long deleteRetentionMs = 20_000;
+  MirrorProgress.Gaps storedGaps = MirrorProgress.Gaps.NONE;
+
+  /** The controller's response to a gap that it has stored. */
+  Supplier<CompletionStage<Void>> gapResponse =
+      () -> Stages.after(cluster.process.shards().getFirst(), 20);
+
+  private CompletionStage<Void> store(MirrorProgress.Gaps gaps) {
+    storedGaps = storedGaps.orLater(gaps);
+    return gapResponse.get();
+  }
 
   void enter(MirrorState state) {
     cluster.mirrors = mirrors;
@@ -53,7 +68,7 @@ abstract class MirrorFixture {
                 MirrorPartitionMetadata.Reset.PRODUCERS,
                 -1,
                 -1,
-                MirrorProgress.Gaps.NONE));
+                storedGaps));
     var terms =
         new ReplicaTerms(
             new Assignment(leader, epoch, epoch, List.of(1, 2), isr),
@@ -81,7 +96,7 @@ abstract class MirrorFixture {
             config.segments(),
             config.messages(),
             new LogConfig.Retention(-1, -1, true),
-            new LogConfig.Compaction(20_000, 0, Long.MAX_VALUE, 0.5),
+            new LogConfig.Compaction(deleteRetentionMs, 0, Long.MAX_VALUE, 0.5),
             config.flush(),
             0,
             Long.MAX_VALUE);

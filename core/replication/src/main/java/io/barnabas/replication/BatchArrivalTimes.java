@@ -44,15 +44,19 @@ public final class BatchArrivalTimes {
    * Counts all time since the last batch was produced as an outage, except while this replica saw
    * batches arrive.
    */
-  public Past past(long lastTimestampMs, MirrorPartitionMetadata terms, long wallMs) {
+  public Past past(
+      PartitionLog log, long lastTimestampMs, MirrorPartitionMetadata terms, long wallMs) {
     // The records that a failback keeps are older than the mirror link.
     long earliestMs = terms.cutOffset() > 0 ? 0 : terms.sinceMs();
     boolean wasSeen = lastMs >= terms.sinceMs();
     long arrivedMs = wasSeen ? lastMs : wallMs;
+    // Without an arrival time, allow for a producer's clock that was ahead. The allowance stays
+    // small beside the tolerated outage, so that a mere restart fails no partition.
+    long skewMs = wasSeen ? 0 : Math.min(MAX_SKEW_MS, maxOutageMs(log) / 10);
     long producedMs =
         lastTimestampMs > arrivedMs + (wasSeen ? MAX_SKEW_MS : 0)
             ? earliestMs
-            : Math.max(earliestMs, Math.min(lastTimestampMs, arrivedMs));
+            : Math.max(earliestMs, Math.min(Math.max(0, lastTimestampMs) - skewMs, arrivedMs));
     long unseenUntilMs = wasSeen ? Math.max(steadySinceMs, terms.sinceMs()) : wallMs;
     return new Past(Math.max(wallMs - arrivedMs, unseenUntilMs - producedMs), wallMs - producedMs);
   }

@@ -9,6 +9,7 @@ import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.metadata.mirror.TopicLock;
+import io.barnabas.metadata.mirror.TopicTransitions;
 import io.barnabas.metadata.topic.ScheduleSettings;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -179,6 +180,15 @@ final class Comparison {
    * Gaps are only warnings: neither cluster has the skipped records, so there is nothing to repair.
    */
   private void noteGaps(MirrorTopic topic) {
+    int unlisted = topic.topic().partitions().size() - TopicTransitions.MAX_WITH_GAPS;
+    if (unlisted > 0 && topic.gaps().size() >= TopicTransitions.MAX_WITH_GAPS) {
+      found.add(
+          Selection.of(
+              Severity.REMARK,
+              topic.name(),
+              "gaps are stored for only %d partitions, so the other %d may have gaps too. The brokers' logs list them"
+                  .formatted(TopicTransitions.MAX_WITH_GAPS, unlisted)));
+    }
     topic
         .gaps()
         .forEach(

@@ -43,7 +43,8 @@ public final class HostedMirrors {
   public HostedMirrors(ClusterMember member, Function<MirrorLink, Transport> transports) {
     this.member = member;
     this.shards = member.partitions().shards();
-    this.byShard = shards.stream().map(ShardMirrors::new).toList();
+    GapWriter gaps = new GapWriter(member);
+    this.byShard = shards.stream().map(it -> new ShardMirrors(it, gaps.storeFor(it))).toList();
     this.transports = transports;
   }
 

@@ -38,10 +38,7 @@ record Promotion(String link, Destination local) {
         .thenCompose(progress -> keepGaps(progress).thenCompose(_ -> advance(topics, progress)));
   }
 
-  /**
-   * Stores the offset gaps that leaders have skipped, because a new leader could not detect them.
-   * Never fails.
-   */
+  /** Stores the gaps of leaders up to 0.5.0, which have no {@link GapWriter}. Never fails. */
   CompletionStage<?> keepGaps() {
     return Stages.settled(local.progress(link, local.following(link)).thenCompose(this::keepGaps));
   }

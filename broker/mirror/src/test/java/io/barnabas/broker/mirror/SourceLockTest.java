@@ -4,19 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.TransactionalProducer;
+import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorCommand.Action;
 import io.barnabas.protocol.mirror.MirrorDescription;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.mirror.MirrorWire;
+import io.barnabas.replication.fetch.LogBound;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +44,58 @@ class SourceLockTest {
 
   private ErrorCode writeAtSource(String topic) {
     return Topics.error(new Topics(both.source).produce(topic, 0, Topics.batch(3)));
+  }
+
+  @Test
+  void aLockedTopicRefusesDeleteRecordsUntilItIsUnlocked() {
+    start(Map.of());
+    cutOver();
+
+    assertThat(new Topics(both.source).deleteRecords("orders", 3).errorCode())
+        .isEqualTo(ErrorCode.POLICY_VIOLATION.code());
+    both.configure("orders", "read.only", null);
+    assertThat(new Topics(both.source).deleteRecords("orders", 1).lowWatermark()).isOne();
+  }
+
+  @Test
+  void aLockedTopicRefusesOnlyTheConfigsThatDeleteRecords() {
+    start(Map.of());
+    cutOver();
+    ConfigResource orders = ConfigResource.ofTopic("orders");
+    var purges = Map.of("retention.ms", "1", "retention.bytes", "1", "cleanup.policy", "compact");
+
+    purges.forEach(
+        (name, value) ->
+            assertThat(both.tryConfigure(orders, name, value))
+                .as(name)
+                .isEqualTo(ErrorCode.POLICY_VIOLATION));
+    both.configure("orders", "retention.ms", "-1");
+    both.configure("orders", "max.message.bytes", "1000");
+    assertThat(both.tryConfigure(orders, "retention.ms", null))
+        .isEqualTo(ErrorCode.POLICY_VIOLATION);
+    both.configure("orders", "read.only", "false");
+    purges.forEach((name, value) -> both.configure("orders", name, value));
+  }
+
+  @Test
+  void aLockedMirrorStillFollowsTheSourcesDeletionsAndRetention() {
+    start(Map.of());
+    var lock =
+        new AlterConfigsResource()
+            .resourceType(ConfigResource.Type.TOPIC.id())
+            .resourceName("orders")
+            .configs(List.of(new AlterableConfig().name("read.only").value("true")));
+    both.destination.ask(1, new IncrementalAlterConfigsRequest().resources(List.of(lock)));
+    new Topics(both.source).deleteRecords("orders", 2);
+    both.configure("orders", "retention.bytes", "1000000");
+    both.settle();
+
+    assertThat(both.configs("orders"))
+        .containsEntry("read.only", "true")
+        .containsEntry("retention.bytes", "1000000");
+    var earliest = LogBound.EARLIEST.request(Set.of(new TopicPartition("orders", 0)), _ -> -1);
+    ListOffsetsResponse start = both.leaderOf("orders").ask(5, earliest);
+    assertThat(start.topics().getFirst().partitions().getFirst().offset()).isEqualTo(2);
   }
 
   @Test

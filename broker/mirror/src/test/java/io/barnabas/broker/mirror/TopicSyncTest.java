@@ -13,7 +13,6 @@ import io.barnabas.protocol.message.AlterUserScramCredentialsRequest;
 import io.barnabas.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
 import io.barnabas.protocol.message.CreatePartitionsRequest;
 import io.barnabas.protocol.message.CreatePartitionsRequest.CreatePartitionsTopic;
-import io.barnabas.protocol.message.DeleteRecordsRequest;
 import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
 import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
@@ -222,13 +221,9 @@ class TopicSyncTest {
     both.change(MirrorCommand.Action.PAUSE);
     both.settle();
     both.produce("t", 3);
-    var before =
-        new DeleteRecordsRequest.DeleteRecordsTopic()
-            .name("t")
-            .partitions(List.of(new DeleteRecordsRequest.DeleteRecordsPartition().offset(4)));
-    both.source.ask(2, new DeleteRecordsRequest().timeoutMs(30_000).topics(List.of(before)));
+    new Topics(both.source).deleteRecords("t", 4);
     both.change(MirrorCommand.Action.RESUME);
-    both.settle();
+    both.cluster.await(() -> both.progress().getFirst().highWatermark() == 5);
     both.restartBrokers();
     both.settle();
 

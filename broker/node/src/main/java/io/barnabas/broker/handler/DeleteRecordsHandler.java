@@ -15,6 +15,7 @@ import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.mirror.TopicLock;
 import io.barnabas.metadata.topic.ScheduleSettings;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -74,7 +75,9 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     TopicConfig topicConfig = EffectiveConfig.ofTopic(config, image.get(), topic);
     boolean hasPendingRecords =
         !ScheduleSettings.targetIn(image.get().configs(ConfigResource.ofTopic(topic))).isEmpty();
-    return hasPendingRecords || (topicConfig.isCompacted() && !topicConfig.isDeleted())
+    return hasPendingRecords
+            || TopicLock.isOn(image.get(), topic)
+            || (topicConfig.isCompacted() && !topicConfig.isDeleted())
         ? ErrorCode.POLICY_VIOLATION
         : ErrorCode.NONE;
   }

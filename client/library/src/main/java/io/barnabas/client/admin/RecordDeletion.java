@@ -80,7 +80,7 @@ public final class RecordDeletion {
 
   private static String explain(short code, String topic) {
     return code == ErrorCode.POLICY_VIOLATION.code()
-        ? "Records can't be deleted from a topic that is only compacted (cleanup.policy=compact), a mirror topic or a schedule topic."
+        ? "Records can't be deleted from a topic that is only compacted (cleanup.policy=compact), a mirror topic or a schedule topic. If the topic has read.only=true, delete that config first."
         : ServerErrorException.explain(code, "DELETE", "the topic " + topic);
   }
 }

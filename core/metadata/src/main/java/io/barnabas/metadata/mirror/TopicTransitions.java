@@ -45,7 +45,7 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
    * The most partitions per topic whose gaps are stored, because a topic's entries must fit in one
    * znode.
    */
-  private static final int MAX_WITH_GAPS = 1_000;
+  public static final int MAX_WITH_GAPS = 1_000;
 
   /** The entries that make a new topic a mirror. */
   public Map<String, String> create(String name, Uuid sourceTopicId) {

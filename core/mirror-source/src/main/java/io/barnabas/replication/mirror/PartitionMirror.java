@@ -1,13 +1,12 @@
 package io.barnabas.replication.mirror;
 
-import io.barnabas.environment.Clock;
+import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.protocol.mirror.MirrorProgress;
-import io.barnabas.protocol.mirror.MirrorProgress.Gaps;
 import io.barnabas.protocol.mirror.MirrorProgress.Phase;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.primitive.Uuid;
@@ -34,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +51,7 @@ final class PartitionMirror {
   private final MirrorLog target;
   private final SourceContact contact;
   private final MirrorBackoff setbacks;
+  private final PartitionGaps gaps;
   private MirrorPartitionMetadata terms;
   private CopyState state = new Unread();
 
@@ -66,13 +67,13 @@ final class PartitionMirror {
   private @Nullable CopyState answered;
 
   private long copiedBytes;
-  private Gaps gaps = Gaps.NONE;
 
-  PartitionMirror(MirrorLog target, MirrorPartitionMetadata terms, Clock clock) {
+  PartitionMirror(MirrorLog target, MirrorPartitionMetadata terms, Shard shard, GapStore store) {
     this.target = target;
     this.terms = terms;
-    this.contact = new SourceContact(clock);
+    this.contact = new SourceContact(shard.clock());
     this.setbacks = new MirrorBackoff(contact::nowMs);
+    this.gaps = new PartitionGaps(shard, store, target, setbacks);
   }
 
   TopicPartition name() {
@@ -97,6 +98,7 @@ final class PartitionMirror {
       contact.onProgress();
     }
     terms = next;
+    gaps.update(next);
   }
 
   /** Whether the partition should be fetching now. */
@@ -147,7 +149,7 @@ final class PartitionMirror {
     if (!obstacle.isEmpty()) {
       setbacks.retry(obstacle);
     }
-    return obstacle.isEmpty() && !target.isBusy();
+    return obstacle.isEmpty() && !target.isBusy() && !gaps.isStoring();
   }
 
   private void loadLast() {
@@ -180,7 +182,7 @@ final class PartitionMirror {
   private CopyState onLoaded(Tail tail) {
     LastBatch last = tail.last();
     if (last != null || terms.hasBegun()) {
-      contact.inherit(target.arrivals(), last == null ? -1 : last.maxTimestampMs(), terms);
+      contact.inherit(target, last == null ? -1 : last.maxTimestampMs(), terms);
     }
     return new Comparing(tail, 0);
   }
@@ -332,6 +334,10 @@ final class PartitionMirror {
       return Stages.done();
     }
     ByteBuffer bytes = SourceBatches.bridged(aborts, batches, endOffset, resumeOffset);
+    if (!gaps.maySkip(endOffset, resumeOffset)) {
+      return after(
+          gaps.store(endOffset, resumeOffset), () -> copy(batches, logStartOffset, onCopied));
+    }
     CompletableFuture<?> written = CompletableFuture.completedFuture(null);
     boolean isExtended = state instanceof Copying it && it.isExtended();
     if (bytes.hasRemaining()) {
@@ -347,7 +353,6 @@ final class PartitionMirror {
       copiedBytes += bytes.remaining();
       onCopied.accept(bytes.remaining());
       contact.onProgress();
-      noteGap(endOffset, resumeOffset);
     }
     state = answered = new Copying(tail, isExtended);
     verifiedStartOffset = Math.min(Math.max(logStartOffset, startOffset), tail.endOffset());
@@ -361,21 +366,22 @@ final class PartitionMirror {
     return Stages.settled(written);
   }
 
-  /** Records a gap. Offsets that the source deleted before mirroring began don't count. */
-  private void noteGap(long fromOffset, long toOffset) {
-    if (toOffset > fromOffset && (fromOffset > 0 || terms.hasBegun())) {
-      gaps = gaps.orLater(terms.gaps()).and(fromOffset, toOffset);
-      LOG.warn(
-          "Mirror partition {} of link {} skips the offsets {} to {}: the source has deleted them",
-          name(),
-          terms.link(),
-          fromOffset,
-          toOffset - 1);
-    }
+  /** Keeps the fetched batches meanwhile, because a second fetch could find yet another gap. */
+  @SuppressWarnings("ReferenceEquality") // an error, a pause or a resignation replaces the state
+  private CompletionStage<?> after(
+      CompletionStage<Boolean> stored, Supplier<CompletionStage<?>> copy) {
+    CopyState before = state;
+    answered = null;
+    return stored.thenCompose(
+        isStored ->
+            isStored && fetching() == before && canAppend()
+                ? Stages.settled(copy.get())
+                : Stages.done());
   }
 
   private void onSuccess(Tail tail) {
     contact.onCopied(tail.endOffset());
+    gaps.onCopied(tail.endOffset());
     setbacks.clearProblem();
   }
 
@@ -472,7 +478,7 @@ final class PartitionMirror {
         copiedBytes,
         log().producers().openTransactionCount(),
         why,
-        gaps.orLater(terms.gaps()));
+        gaps.stored());
   }
 
   private Phase phase() {

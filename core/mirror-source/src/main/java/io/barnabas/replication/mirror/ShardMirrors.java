@@ -21,12 +21,14 @@ public final class ShardMirrors implements Mirrors {
   private static final int MIN_RESPONSE_BYTES = 64 << 10;
 
   private final Shard shard;
+  private final GapStore gaps;
   private final Map<MirrorLog, PartitionMirror> led = new HashMap<>();
   private final Map<String, LinkFetchers> byLink = new TreeMap<>();
   private Map<String, SourceLink> links = Map.of();
   private Function<LogIdentity, @Nullable MirrorPartitionMetadata> terms = _ -> null;
 
-  public ShardMirrors(Shard shard) {
+  public ShardMirrors(Shard shard, GapStore gaps) {
+    this.gaps = gaps;
     this.shard = shard;
   }
 
@@ -56,7 +58,7 @@ public final class ShardMirrors implements Mirrors {
     SourceLink link = links.get(next.link());
     if (link != null) {
       PartitionMirror partition =
-          led.computeIfAbsent(log, _ -> new PartitionMirror(log, next, shard.clock()));
+          led.computeIfAbsent(log, _ -> new PartitionMirror(log, next, shard, gaps));
       partition.update(next);
       byLink
           .computeIfAbsent(next.link(), _ -> new LinkFetchers(shard, link, this::responseBytes))

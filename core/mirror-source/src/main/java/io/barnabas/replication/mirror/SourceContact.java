@@ -4,6 +4,7 @@ import io.barnabas.environment.Clock;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.replication.BatchArrivalTimes;
+import io.barnabas.replication.MirrorLog;
 import io.barnabas.replication.MirrorPartitionMetadata;
 import java.util.List;
 
@@ -70,9 +71,10 @@ final class SourceContact {
   /**
    * Inherits the outage and lag of earlier leaders, unless this leader has already had a response.
    */
-  void inherit(BatchArrivalTimes arrivals, long lastTimestampMs, MirrorPartitionMetadata terms) {
+  void inherit(MirrorLog target, long lastTimestampMs, MirrorPartitionMetadata terms) {
     if (endOffset < 0) {
-      BatchArrivalTimes.Past past = arrivals.past(lastTimestampMs, terms, clock.wallMs());
+      BatchArrivalTimes.Past past =
+          target.arrivals().past(target.log(), lastTimestampMs, terms, clock.wallMs());
       earlierOutageMs = Math.max(0, past.outageMs() - ageMs());
       earlierLagMs = Math.max(0, past.lagMs() - lagMs());
     }

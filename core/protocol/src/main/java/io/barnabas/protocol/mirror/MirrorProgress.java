@@ -35,8 +35,11 @@ public record MirrorProgress(
   public record Gaps(long offsets, long lastFromOffset, long lastToOffset) {
     public static final Gaps NONE = new Gaps(0, -1, -1);
 
+    /** Adds a gap. If it overlaps the last gap, it extends that one. */
     public Gaps and(long fromOffset, long toOffset) {
-      return new Gaps(offsets + toOffset - fromOffset, fromOffset, toOffset);
+      return fromOffset < lastToOffset
+          ? new Gaps(offsets + toOffset - lastToOffset, lastFromOffset, toOffset)
+          : new Gaps(offsets + toOffset - fromOffset, fromOffset, toOffset);
     }
 
     /** Describes the gaps for the operator. */

@@ -49,6 +49,9 @@ final class Migration {
   private final Runnable interlude;
   private final List<Tail> tails = new ArrayList<>();
 
+  /** The end of the last range that the source deleted before the current link could copy it. */
+  private final Map<Partition, Long> gapEnds = new LinkedHashMap<>();
+
   /**
    * @param interlude runs other events between the migration's steps
    */
@@ -176,9 +179,27 @@ final class Migration {
   /** Deletes records at the source before they are mirrored. */
   private void purge(Link link, Partition partition) {
     link.pause(partition);
+    boolean hasBegun = link.noted(partition).hasBegun();
+    long pausedEnd = link.source().endOffset(partition);
     scene.pass(1_000);
-    deleteRecords(link.source(), link.source(), partition);
+    long end = link.source().endOffset(partition);
+    if (deleteRecords(link.source(), link.source(), partition) >= end
+        && end > pausedEnd
+        && hasBegun) {
+      gapEnds.put(partition, end);
+    }
     link.resume(partition);
+  }
+
+  /** A failover may come before the mirror has reached the gap. */
+  private static void requireGap(Link link, Partition partition, long end) {
+    var gaps =
+        MirrorTopic.of(link.target().site().image(), partition.topic())
+            .orElseThrow()
+            .gaps(partition.index());
+    if (link.noted(partition).end().offset() >= end && gaps.lastToOffset() < end) {
+      throw new Violation("%s has skipped to %d, but reports %s".formatted(partition, end, gaps));
+    }
   }
 
   /** Deletes or resets a mirrored group at the source. A deleted group may then commit again. */
@@ -210,11 +231,15 @@ final class Migration {
     var _ = target.tryJoin(group, "elsewhere");
   }
 
-  /** Deletes records at the source, at most up to {@code keeper}'s end offset. */
-  private void deleteRecords(SiteClient source, SiteClient keeper, Partition partition) {
+  /**
+   * Deletes records at the source, at most up to {@code keeper}'s end offset. Returns the new
+   * start.
+   */
+  private long deleteRecords(SiteClient source, SiteClient keeper, Partition partition) {
     long end = keeper.endOffset(partition);
     long offset = chance.chance(400) ? end : chance.nextLong(end + 1);
     source.deleteRecords(partition, offset);
+    return offset;
   }
 
   private static void grow(SiteClient source) {
@@ -241,16 +266,11 @@ final class Migration {
     Predicate<ErrorCode> isFinal = Set.of(ErrorCode.NONE, ErrorCode.POLICY_VIOLATION)::contains;
     boolean isWritten =
         target.insist(() -> target.tryWrite(partition, true), isFinal) == ErrorCode.NONE;
-    // Wait for the metadata. A leader that has not seen a failback rejects writes because of the
-    // source lock, but still allows DeleteRecords.
-    target
-        .site()
-        .awaitKnown(
-            image -> MirrorTopic.of(image, partition.topic()).isPresent(),
-            "A node misses the mirror");
+
     if (isWritten
         || target.insist(() -> target.tryDelete(partition, -1), isFinal) == ErrorCode.NONE) {
-      throw new Violation("A client has changed the mirror " + partition);
+      throw new Violation(
+          "A client has changed the read-only %s of %s".formatted(partition, target));
     }
   }
 
@@ -286,6 +306,8 @@ final class Migration {
     link.promote(isFailover);
     storms.rejoin();
     scene.tell("promoted");
+    gapEnds.forEach((partition, end) -> requireGap(link, partition, end));
+    gapEnds.clear();
     offsets.requireUsable();
     movers.requirePositionsKept();
     if (isLocked) {
@@ -315,16 +337,19 @@ final class Migration {
     old.stop();
     boolean windsUp = chance.chance(500);
     if (windsUp && isLocked) {
-      link.topics()
-          .forEach(
-              it ->
-                  link.source()
-                      .configure(ConfigResource.ofTopic(it), Map.of(TopicLock.SETTING, "false")));
-      link.source().site().awaitKnown(image -> link.lockedIn(image).isEmpty(), "The lock stays");
+      unlock(link);
     }
     old.retire(windsUp);
     sites.forEach(it -> it.spareStore(false));
     return next;
+  }
+
+  private static void unlock(Link link) {
+    SiteClient source = link.source();
+    link.lockedIn(source.site().image())
+        .forEach(
+            it -> source.configure(ConfigResource.ofTopic(it), Map.of(TopicLock.SETTING, "false")));
+    source.site().awaitKnown(image -> link.lockedIn(image).isEmpty(), "The lock stays");
   }
 
   /**
@@ -337,11 +362,7 @@ final class Migration {
         .site()
         .awaitKnown(
             image -> link.lockedIn(image).equals(link.topics()), "The source is not locked");
-    Partition partition = chance.oneOf(link.partitionsToCopy());
-    Predicate<ErrorCode> isFinal = Set.of(ErrorCode.NONE, ErrorCode.POLICY_VIOLATION)::contains;
-    if (source.insist(() -> source.tryWrite(partition, true), isFinal) == ErrorCode.NONE) {
-      throw new Violation("A client has written to %s at the source".formatted(partition));
-    }
+    requireReadOnly(source, chance.oneOf(link.partitionsToCopy()));
   }
 
   /**
@@ -371,6 +392,7 @@ final class Migration {
     if (chance.chance(100)) {
       Partition partition = new Partition(GROWING, 0);
       scene.tell("deleted tail");
+      unlock(link);
       long end = link.source().endOffset(partition);
       // If the log has not diverged, nothing is mirrored again, so the records stay deleted.
       boolean staysDeleted = end == link.noted(partition).end().offset();
