@@ -8,7 +8,6 @@ import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.directory.FolderOwner;
-import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.integrity.ReadCheck;
 import io.barnabas.log.read.ReadResult;
 import io.barnabas.log.retention.LogRetention;
@@ -96,11 +95,7 @@ public record LocalTier(PartitionLog log) {
       Volume volume, LogIdentity log, long offset, ByteBuffer producers, FileChange otherFiles)
       throws IOException {
     SegmentPaths first = new SegmentPaths(log.folder(), offset);
-    new FolderOwner(volume, log).create();
-    volume.syncDirectory(log.directory());
-    volume.replace(
-        log.folder().resolve(PartitionMetadata.FILE_NAME),
-        new PartitionMetadata(log.topicId()).encode());
+    new FolderOwner(volume, log).createDurably();
     volume.replace(first.producerSnapshot(), producers.duplicate());
     otherFiles.make(volume);
     volume.replace(first.log(), ByteBuffer.allocate(0));

@@ -101,6 +101,13 @@ public record FolderOwner(Volume volume, LogIdentity log) {
     return false;
   }
 
+  /** Creates the folder with its topic id, so that a crash undoes neither. */
+  public void createDurably() throws IOException {
+    create();
+    volume.syncDirectory(log.directory());
+    volume.replace(log.folder().resolve(PartitionMetadata.FILE_NAME), expected().encode());
+  }
+
   /** Two shards may race for the name. Only one can rename a non-empty folder to it. */
   private void createWithId() throws IOException {
     UUID unique =

@@ -1,5 +1,6 @@
 package io.barnabas.replication.mirror;
 
+import io.barnabas.record.RecordBatch;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,12 @@ sealed interface CopyState {
    * @param last the last batch, or null if the local log has none
    * @param sourceEpoch the last batch's leader epoch at the source; -1 if unknown
    */
-  record Tail(long endOffset, @Nullable LastBatch last, int sourceEpoch) {}
+  record Tail(long endOffset, @Nullable LastBatch last, int sourceEpoch) {
+    static Tail of(@Nullable RecordBatch batch, long endOffset, int sourceEpoch) {
+      LastBatch last = batch == null || SourceBatches.isBridge(batch) ? null : LastBatch.of(batch);
+      return new Tail(endOffset, last, sourceEpoch);
+    }
+  }
 
   record Unread() implements CopyState {}
 

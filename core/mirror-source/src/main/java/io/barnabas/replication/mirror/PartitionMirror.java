@@ -165,7 +165,7 @@ final class PartitionMirror {
     Stages.whenDone(
         read.thenApply(
             it ->
-                tailOf(
+                Tail.of(
                     it.hasRemaining()
                         ? SourceBatches.asV2(RecordBatch.at(it, it.position()))
                         : null,
@@ -185,11 +185,6 @@ final class PartitionMirror {
       contact.inherit(target, last == null ? -1 : last.maxTimestampMs(), terms);
     }
     return new Comparing(tail, 0);
-  }
-
-  private static Tail tailOf(@Nullable RecordBatch batch, long endOffset, int sourceEpoch) {
-    LastBatch last = batch == null || SourceBatches.isBridge(batch) ? null : LastBatch.of(batch);
-    return new Tail(endOffset, last, sourceEpoch);
   }
 
   /** Forces a new comparison, because the source's log may have changed. */
@@ -348,7 +343,7 @@ final class PartitionMirror {
         retryIf(written.exceptionNow());
         return Stages.done();
       }
-      tail = tailOf(newest, newest == null ? startOffset : newest.nextOffset(), epoch);
+      tail = Tail.of(newest, newest == null ? startOffset : newest.nextOffset(), epoch);
       isExtended = true;
       copiedBytes += bytes.remaining();
       onCopied.accept(bytes.remaining());

@@ -9,10 +9,8 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.LogException;
-import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
-import io.barnabas.log.directory.FolderOwner;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.replication.MirrorPartitionMetadata;
 import io.barnabas.replication.RemoteLogs;
@@ -245,8 +243,8 @@ final class Restore {
   }
 
   private CompletionStage<?> refill() {
-    LogIdentity log = life.identity();
-    return life.change(it -> new FolderOwner(it, log).delete()).thenCompose(_ -> download());
+    Path folder = life.identity().folder();
+    return life.onLane(it -> it.deleteRecursively(folder)).thenCompose(_ -> download());
   }
 
   /**
