@@ -30,7 +30,7 @@ public final class FetchedBatches {
   }
 
   /** Appends in pieces that fit a segment. Stops at the first rejected piece, to avoid a gap. */
-  static CompletionStage<Void> append(
+  public static CompletionStage<Void> append(
       ByteBuffer batches, LogConfig config, Function<ByteBuffer, CompletionStage<?>> append) {
     List<CompletableFuture<?>> pieces = new ArrayList<>(1);
     ByteBuffer rest = batches.slice();

@@ -5,10 +5,13 @@ import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** The remote storage operations that a shard's replicas need. Confined to that shard. */
 @Internal
@@ -18,8 +21,15 @@ public interface RemoteLogs {
    * After a failure the local log is closed.
    *
    * @param mayHaveLostStart whether the local log start offset may come from a lost segment
+   * @param beforeUpload must succeed before each round of a leader's work on the bucket
    */
-  CompletionStage<WholeLog> open(PartitionLog local, BooleanSupplier mayHaveLostStart);
+  CompletionStage<WholeLog> open(
+      PartitionLog local,
+      BooleanSupplier mayHaveLostStart,
+      Supplier<CompletionStage<Void>> beforeUpload);
+
+  /** False while the broker is starting. */
+  boolean isStarted();
 
   /** Whether remote storage may have records of the partition: it is tiered or backed up. */
   boolean mayHaveRecords(LogIdentity log);
@@ -28,12 +38,34 @@ public interface RemoteLogs {
   boolean isRestored(LogIdentity log);
 
   /**
-   * For a leader with an empty log: fences earlier leaders, and seals the newest remote records.
-   * Completes with their end offset, which is 0 if there is nothing to download.
+   * The log of an elected replica.
+   *
+   * @param lastEpoch the leader epoch of its last record, or -1
+   */
+  record LeaderLog(LogIdentity identity, int leaderEpoch, int lastEpoch, long endOffset) {}
+
+  /**
+   * Whether the bucket has newer records than the log. For a backed-up log that is complete, this
+   * takes no request for the partition itself.
+   */
+  CompletionStage<Boolean> isAheadOf(LeaderLog log);
+
+  /**
+   * For a leader that has lost records: fences earlier leaders, and seals the newest remote
+   * records. Completes with their end offset, or with the log's own if there is nothing to
+   * download.
    *
    * @param isMirror whether the transaction markers are to come from a source cluster
    */
-  CompletionStage<Long> seal(LogIdentity log, int leaderEpoch, boolean isMirror);
+  CompletionStage<Long> seal(LeaderLog log, boolean isMirror);
+
+  /**
+   * Passes the sealed batches after the log's end to {@code append}. Completes with false if they
+   * do not continue the log. A {@link #download} must then replace it, and its objects have been
+   * checked.
+   */
+  CompletionStage<Boolean> readRest(
+      PartitionLog local, Function<ByteBuffer, CompletionStage<?>> append);
 
   /**
    * Resets groups and share groups to the end offset, and aborts open transactions that have lost

@@ -104,6 +104,12 @@ public final class Replica {
     /** The follower has taken so much from its leader. */
     default void onReplicated(int bytes) {}
 
+    /** Completes when a leader may overwrite the bucket's copy of the log with its own. */
+    @Internal
+    default CompletionStage<Void> beforeUpload() {
+      return Stages.done();
+    }
+
     /** Null where the broker has no bucket. */
     @Internal
     default @Nullable RemoteLogs remote() {
@@ -154,7 +160,7 @@ public final class Replica {
     RemoteLogs remote = owner.remote();
     return remote == null
         ? CompletableFuture.completedStage(new WholeLog(log))
-        : remote.open(log, owner::mayHaveLostStart);
+        : remote.open(log, owner::mayHaveLostStart, owner::beforeUpload);
   }
 
   private void configureRemote() {

@@ -38,7 +38,7 @@ record BucketVerification(ObjectStore store, BackupConfig backup, Report report)
     }
   }
 
-  /** Returns false if the topic is in no restore point. */
+  /** Returns false if the topic is neither tiered nor in a restore point. */
   private boolean verifyBackup(@Nullable String topic) {
     try (DiskThreads disks = new DiskThreads(new NioVolume(), 1);
         ThreadShard shard = new ThreadShard(0, disks)) {

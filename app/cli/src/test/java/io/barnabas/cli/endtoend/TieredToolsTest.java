@@ -8,6 +8,7 @@ import io.barnabas.cli.front.BarnabasCommand;
 import io.barnabas.cli.offsets.GetOffsetsCommand;
 import io.barnabas.cli.producer.ConsoleProducerCommand;
 import io.barnabas.cli.topics.TopicsCommand;
+import io.barnabas.environment.real.NioVolume;
 import io.barnabas.replication.remote.Catalog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -111,6 +112,23 @@ class TieredToolsTest {
     assertThat(verifyBucket().out())
         .contains("the latest catalog is missing")
         .doesNotContain("orphan");
+  }
+
+  @Test
+  void verifyTellsAnAbsentTopicFromOneWithoutUploads() throws IOException {
+    try (TestBroker broker = start()) {
+      fill(broker);
+      broker.run(TopicsCommand::new, "--create --topic new --config remote.storage.enable=true");
+      String file = bucket.resolve("server.properties").toString();
+      while (barnabas("verify", "--bucket", file, "--topic", "new").exitCode() != 0) {
+        assertThat(barnabas("verify", "--bucket", file).exitCode()).isZero();
+      }
+    }
+    new NioVolume().deleteRecursively(find(bucket, "/topics/t-"));
+    ToolRun run = barnabas("verify", "--bucket", bucket.resolve("server.properties").toString());
+    assertThat(run.exitCode()).isOne();
+    assertThat(run.out()).contains("t-0 is missing from the bucket", "Problems left: 1");
+    assertThat(verifyBucket().out()).contains("t-0 is missing from the bucket");
   }
 
   @Test

@@ -24,9 +24,7 @@ import io.barnabas.observability.metrics.MetricType;
 import io.barnabas.observability.metrics.MetricWriter;
 import io.barnabas.protocol.message.WriteTxnMarkersRequest;
 import io.barnabas.protocol.message.WriteTxnMarkersResponse;
-import io.barnabas.replication.backup.SavedBatches;
 import io.barnabas.replication.backup.SavedLog;
-import io.barnabas.replication.remote.ShardStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -194,11 +192,9 @@ public final class Backup {
             .thenApply(RestorePointProtocol.Response::in);
   }
 
-  /** Finds the partition's newest backup in the bucket. May be called from any shard. */
-  public CompletionStage<SavedBatches> saved(ShardStore asker, SavedLog.Key key) {
-    return Stages.ask(asker.shard(), home, () -> newest.find(key, generation()))
-        .thenCompose(
-            it -> SavedBatches.newest(asker.shard(), key.in(asker), it, config.maxLagMs()));
+  /** Finds the partition's entry in the newest restore point. May be called from any shard. */
+  public CompletionStage<Optional<SavedLog>> saved(Shard asker, SavedLog.Key key) {
+    return Stages.ask(asker, home, () -> newest.find(key, generation()));
   }
 
   private long generation() {

@@ -55,20 +55,23 @@ public record BackupVerification(
                               ? Stages.done()
                               : verify(copies, all, _ -> true).thenAccept(_ -> {});
                         }))
+        .thenCompose(_ -> new TieredInventory(store).verify(Optional.empty(), problems))
         .thenCompose(_ -> Deletion.keys(store))
         .thenCompose(
             keys ->
                 Stages.each(store.shard(), keys, 8, key -> reported(Deletion.read(store, key))));
   }
 
-  /** Verifies one topic, and completes with whether a restore point contains it. */
+  /** Verifies one topic, and completes with whether it is tiered or in a restore point. */
   public CompletionStage<Boolean> run(String topic) {
     return RestorePoints.list(store)
         .thenCompose(
             all ->
                 all.names().isEmpty()
                     ? completedStage(false)
-                    : verify(new MetadataCopies(store, config), all, topic::equals));
+                    : verify(new MetadataCopies(store, config), all, topic::equals))
+        .thenCombine(
+            new TieredInventory(store).verify(Optional.of(topic), problems), Boolean::logicalOr);
   }
 
   /**

@@ -45,6 +45,8 @@ final class DeletedTopics {
   private Map<Uuid, Deletion> known = new TreeMap<>();
   private int scansDue = 1;
   private boolean hasScanned;
+  private CompletableFuture<Void> completion = CompletableFuture.completedFuture(null);
+  private boolean isInventoryComplete;
 
   DeletedTopics(CurrentImage current, BackupConfig config) {
     this.current = current;
@@ -80,6 +82,7 @@ final class DeletedTopics {
     scansDue = Math.max(0, scansDue - 1);
     return current
         .generation()
+        .thenCompose(_ -> updateInventory())
         .thenCompose(_ -> Deletion.list(store))
         .thenAccept(found -> known = found)
         .thenCompose(_ -> new Listing(store).topics().thenCombine(lastCopy(), this::described))
@@ -100,6 +103,23 @@ final class DeletedTopics {
                 invalidate();
               }
             });
+  }
+
+  /**
+   * Completing the inventory can take a request per partition, so restore points do not wait for
+   * it.
+   */
+  private CompletionStage<Void> updateInventory() {
+    var inventory = new TieredInventory(store);
+    if (!isInventoryComplete && completion.isDone()) {
+      completion =
+          inventory
+              .complete(current.controller().image())
+              .thenRun(() -> isInventoryComplete = true)
+              .toCompletableFuture();
+      Stages.onFailure(completion, _ -> invalidate());
+    }
+    return inventory.prune(current);
   }
 
   private List<SavedTopic> unnoted(List<SavedTopic> stored, TopicsImage live) {

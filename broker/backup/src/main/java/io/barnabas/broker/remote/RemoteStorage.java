@@ -35,13 +35,11 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.backup.CatalogSeal;
-import io.barnabas.replication.backup.SavedBatches;
 import io.barnabas.replication.backup.SavedLog;
 import io.barnabas.replication.remote.Bucket;
 import io.barnabas.replication.remote.RemoteMemory;
 import io.barnabas.replication.remote.RemoteShard;
 import io.barnabas.replication.remote.RemoteTerms;
-import io.barnabas.replication.remote.ShardStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -267,7 +265,7 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   }
 
   @Override
-  public CompletionStage<SavedBatches> saved(ShardStore asker, LogIdentity log) {
+  public CompletionStage<Optional<SavedLog>> saved(Shard asker, LogIdentity log) {
     return backup.saved(asker, SavedLog.Key.of(log));
   }
 
@@ -277,6 +275,16 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
         .map(it -> it.partition(log.topicPartition().partition()))
         .filter(it -> it.leaderRecoveryState() != 0 && it.leaderEpoch() > CatalogSeal.EPOCH_GAP)
         .isPresent();
+  }
+
+  @Override
+  public boolean sharesDisksWithTransactions(LogIdentity log) {
+    var all = published.get().topics();
+    TopicImage states = all.find(InternalTopics.TRANSACTIONS);
+    var own = all.findPartition(log.topicPartition().topic(), log.topicPartition().partition());
+    return states != null
+        && own != null
+        && states.partitions().stream().anyMatch(it -> own.replicas().containsAll(it.replicas()));
   }
 
   @Override

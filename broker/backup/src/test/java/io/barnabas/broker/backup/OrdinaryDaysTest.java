@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.broker.backup.ClusterRestore.Mode;
+import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.TransactionalProducer;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.protocol.ErrorCode;
@@ -48,6 +49,43 @@ class OrdinaryDaysTest {
     node.fill("new", 1);
 
     assertThat(node.read("t", 0)).hasSize(1);
+  }
+
+  /** Safeguard under test: after a crash, a log is compared with the bucket. */
+  @ParameterizedTest
+  @CsvSource({"false,false,100", "false,true,100", "true,false,100", "true,true,2100"})
+  void aRestartWaitsForTheStoreOnlyAfterACrashAndBriefly(
+      boolean crashes, boolean hangs, long limitMs) {
+    node.start().createTopic("t", true);
+    node.fill("t", 5);
+    node.awaitBackup();
+    if (!crashes) {
+      node.broker.stop();
+    }
+    node.broker.crash();
+    if (hangs) {
+      node.bucket.delay(60_000_000_000L, 61_000_000_000L);
+    } else {
+      takeStoreDown();
+    }
+    node.broker.start();
+    long beganMs = node.broker.world().wallMs();
+    node.topics = new Topics(node.broker.connect());
+    node.fill("t", 1);
+    assertThat(node.broker.world().wallMs() - beganMs).isLessThan(limitMs);
+  }
+
+  @Test
+  void aCrashDoesNotUndoARestoreToAnEarlierTime() throws IOException {
+    node.start().createTopic("t", false);
+    node.fill("t", 3);
+    node.awaitBackup();
+    node.chooseNow();
+    node.fill("t", 3);
+    node.awaitBackup();
+    node.restore().start().broker.crash();
+    node.start().awaitBackup();
+    assertThat(node.read("t", 0)).hasSize(3);
   }
 
   /** A folder that was not yet durable looks the same as a deleted folder that held records. */

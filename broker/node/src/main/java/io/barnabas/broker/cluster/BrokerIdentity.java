@@ -69,8 +69,9 @@ final class BrokerIdentity {
   CompletionStage<Long> register(Shard home, List<Listener> advertised, Uuid incarnation) {
     BrokerRegistration lastRun = logDirs.losses().assessedRun();
     long previousEpoch = rememberedEpoch(lastRun);
+    // Without peers or a bucket, an outdated directory has no source for its lost records.
     CompletionStage<?> begun =
-        config.cluster().isAlone()
+        config.cluster().isAlone() && config.objectStore().isEmpty()
             ? CompletableFuture.completedStage(null)
             : logDirs
                 .losses()

@@ -45,6 +45,10 @@ final class CatalogWriter {
   /** Whether a failed upload or a former leader may have left objects under the next number. */
   private boolean mayHaveRivals = true;
 
+  /** Whether the bucket's inventory may be out of date, and (next field) is known not to be. */
+  private boolean mustRegister;
+
+  private boolean isRegistered;
   private long generation;
 
   CatalogWriter(TieredLog log, RemoteTask task) {
@@ -120,6 +124,7 @@ final class CatalogWriter {
                           boolean hasWork =
                               isWanted
                                   || log.lacksCheckpoint()
+                                  || mustRegister
                                   || log.hasExpiredObjects()
                                   || commonEnd(head()) < head().endOffset()
                                   || retention().isDue()
@@ -138,6 +143,7 @@ final class CatalogWriter {
   private CompletionStage<Boolean> work(long due, long end, long expired, boolean isWanted) {
     List<Throwable> failures = new ArrayList<>();
     long before = head().number();
+    mustRegister |= log.lacksCheckpoint();
     return step(
             RemoteShard.Event.COPY_ERRORS,
             failures,
@@ -149,6 +155,7 @@ final class CatalogWriter {
                     failures,
                     task.offload(due).thenCompose(_ -> expire(expired))))
         .thenCompose(_ -> step(RemoteShard.Event.COPY_ERRORS, failures, upload(end)))
+        .thenCompose(_ -> step(RemoteShard.Event.COPY_ERRORS, failures, register()))
         .thenCompose(_ -> failures.isEmpty() ? task.offload(due) : Stages.done())
         .thenCompose(_ -> step(RemoteShard.Event.DELETE_ERRORS, failures, sweep()))
         .thenCompose(
@@ -381,6 +388,7 @@ final class CatalogWriter {
 
   private CompletionStage<Void> commit(Attempt attempt, Catalog changed) {
     task.requireCurrent();
+    mustRegister |= log.isTiered() && !isRegistered;
     var author =
         new Catalog.Author(
             attempt, generation, task.leaderEpoch(), log.remote().shard().clock().wallMs());
@@ -406,6 +414,21 @@ final class CatalogWriter {
   /** Ignores failures, because leftover objects are deleted when their number expires. */
   private CompletionStage<Void> deleteRivals(Catalog committed) {
     return Stages.settled(log.objects().deleteRivals(committed.author().attempt(), ""));
+  }
+
+  private CompletionStage<Void> register() {
+    if (!mustRegister) {
+      return Stages.done();
+    }
+    task.requireCurrent();
+    boolean hasCatalog = head().number() > 0;
+    return log.objects()
+        .register(hasCatalog)
+        .thenRun(
+            () -> {
+              mustRegister = false;
+              isRegistered = hasCatalog;
+            });
   }
 
   private CompletionStage<Void> sweep() {

@@ -10,6 +10,7 @@ import io.barnabas.log.FileChange;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
+import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.segment.SegmentPaths;
@@ -18,6 +19,7 @@ import io.barnabas.replication.RemoteLogs;
 import io.barnabas.replication.backup.CatalogSeal;
 import io.barnabas.replication.backup.SavedBatches;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -55,11 +57,14 @@ final class LogDownload implements RemoteLogs.Download {
 
   /** Implements {@link RemoteLogs#seal}. */
   static CompletionStage<Long> seal(
-      RemoteShard remote, LogIdentity log, int leaderEpoch, boolean isMirror) {
+      RemoteShard remote, RemoteLogs.LeaderLog leader, boolean isMirror) {
+    LogIdentity log = leader.identity();
     var ending =
         isMirror
             ? CatalogSeal.Ending.ofMirror(remote.host().termsOf(log.topicId()).isTiered())
-            : CatalogSeal.Ending.MARKERS;
+            : remote.host().sharesDisksWithTransactions(log)
+                ? CatalogSeal.Ending.MARKERS_AND_RESET
+                : CatalogSeal.Ending.MARKERS;
     int idGaps = CatalogSeal.idGapsOf(log.topicPartition().topic(), 0);
     Function<SavedBatches, CompletionStage<Long>> seal =
         saved ->
@@ -68,16 +73,55 @@ final class LogDownload implements RemoteLogs.Download {
                 .thenCompose(
                     it ->
                         new CatalogSeal(saved.objects(), it, ending, idGaps)
-                            .runAsLeader(saved, leaderEpoch))
+                            .runAsLeader(saved, leader.leaderEpoch()))
                 .thenApply(_ -> saved.saved().endOffset());
-    return remote
-        .rounds()
-        .run(() -> remote.host().saved(remote.store(), log))
+    return new NewerRecords(remote, leader)
+        .find()
         .thenCompose(
             saved ->
-                saved.saved().endOffset() == 0
-                    ? completedStage(0L)
-                    : remote.asDownload(() -> seal.apply(saved)));
+                saved.isEmpty()
+                    ? completedStage(leader.endOffset())
+                    : remote.asDownload(() -> seal.apply(saved.get())));
+  }
+
+  /** Implements {@link RemoteLogs#readRest}. */
+  static CompletionStage<Boolean> readRest(
+      RemoteShard remote, PartitionLog local, Function<ByteBuffer, CompletionStage<?>> append) {
+    RemotePartition objects = RemotePartition.of(remote.store(), local.identity());
+    Function<List<RecordBatch>, CompletionStage<?>> sink =
+        batches -> append.apply(Frame.join(batches.stream().map(RecordBatch::bytes).toList()));
+    return objects
+        .latest()
+        .thenCompose(
+            catalog -> {
+              if (!CatalogSeal.isSealed(catalog)) {
+                throw new LogException.Unavailable("the catalog has changed");
+              }
+              var all = new CatalogScan(remote.shard(), objects, catalog);
+              if (remote.host().termsOf(local.identity().topicId()).isTiered()) {
+                return all.requireListed(local.logStartOffset()).thenApply(_ -> false);
+              }
+              if (!continues(catalog, local)) {
+                return all.batches(_ -> Stages.done()).thenApply(_ -> false);
+              }
+              local.advanceHighWatermark(catalog.startOffset());
+              var rest =
+                  new CatalogScan(
+                      remote.shard(), objects, catalog.startingAt(local.logEndOffset()));
+              return local
+                  .deleteRecordsBefore(catalog.startOffset())
+                  .thenCompose(_ -> rest.batches(sink))
+                  .thenApply(_ -> local.logEndOffset() == catalog.endOffset());
+            });
+  }
+
+  /** A compacted copy continues no log, because it may lack the tombstones for the log's values. */
+  private static boolean continues(Catalog catalog, PartitionLog local) {
+    long end = local.logEndOffset();
+    return !local.config().retention().compact()
+        && catalog.copy().equals(Catalog.Copy.UNKNOWN)
+        && catalog.startOffset() <= end
+        && catalog.commonEnd(local.leaderEpochs(), end) == end;
   }
 
   @Override

@@ -25,10 +25,19 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * topics/TOPIC-ID/PARTITION/catalog/INVERTED_NUMBER
  * topics/TOPIC-ID/PARTITION/data/NUMBER-ATTEMPT-OFFSET.{log,manifest,page,diverged}
+ * tiered/TOPIC-ID/PARTITION[.new]
  * </pre>
  */
 public record RemotePartition(ObjectStore store, String prefix) {
   public static final String TOPICS = "topics/";
+
+  /**
+   * The inventory of tiered partitions. It is outside their folders, so that it shows their loss.
+   */
+  public static final String TIERED = "tiered/";
+
+  /** The suffix of an inventory entry that does not promise a catalog. */
+  public static final String NEW = ".new";
 
   private static final int MAX_METADATA_BYTES = 1 << 30;
   private static final int LISTED_CATALOGS = 32;
@@ -52,6 +61,12 @@ public record RemotePartition(ObjectStore store, String prefix) {
   /** Inverts the number, so that the latest catalog is listed first. */
   public String catalogKey(long number) {
     return prefix + "catalog/" + Attempt.digits(Long.MAX_VALUE - number);
+  }
+
+  /** Adds the partition to the inventory. A partition keeps a catalog until its topic is purged. */
+  public CompletionStage<Void> register(boolean hasCatalog) {
+    String name = prefix.substring(TOPICS.length(), prefix.length() - 1);
+    return store.put(TIERED + name + (hasCatalog ? "" : NEW), ByteBuffer.allocate(1));
   }
 
   public String dataPrefix() {
@@ -167,7 +182,8 @@ public record RemotePartition(ObjectStore store, String prefix) {
     return catalog;
   }
 
-  private CompletionStage<Long> latestNumber() {
+  /** The number of the latest catalog, or 0 if there is none. */
+  public CompletionStage<Long> latestNumber() {
     return catalogNumbers().thenApply(numbers -> numbers.isEmpty() ? 0 : numbers.getFirst());
   }
 

@@ -14,12 +14,15 @@ import io.barnabas.replication.CopyLimit;
 import io.barnabas.replication.Permits;
 import io.barnabas.replication.RemoteLogs;
 import io.barnabas.replication.WholeLog;
-import io.barnabas.replication.backup.SavedBatches;
+import io.barnabas.replication.backup.SavedLog;
+import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -52,8 +55,8 @@ public final class RemoteShard implements RemoteLogs {
     /** The maximum time that a backup leaves records in packs, or keeps compacted-away records. */
     long mergePeriodMs();
 
-    /** Finds a partition's newest data in the bucket. Completes on the calling shard. */
-    CompletionStage<SavedBatches> saved(ShardStore asker, LogIdentity log);
+    /** Finds a partition's entry in the newest restore point. Completes on the calling shard. */
+    CompletionStage<Optional<SavedLog>> saved(Shard asker, LogIdentity log);
 
     /**
      * Whether the metadata shows that a restore created the partition, and it is still recovering.
@@ -61,6 +64,13 @@ public final class RemoteShard implements RemoteLogs {
     default boolean isRestored(LogIdentity log) {
       return false;
     }
+
+    /**
+     * Whether the partition's brokers have all replicas of a transaction coordinator's log. That
+     * log is not backed up, so after a loss it may have lower producer epochs than the bucket's
+     * records.
+     */
+    boolean sharesDisksWithTransactions(LogIdentity log);
 
     /** Called when a shard's leaders have committed records within the last task interval. */
     default void onAppends() {}
@@ -132,8 +142,11 @@ public final class RemoteShard implements RemoteLogs {
   }
 
   @Override
-  public CompletionStage<WholeLog> open(PartitionLog local, BooleanSupplier mayHaveLostStart) {
-    return TieredLog.open(local, this, mayHaveLostStart);
+  public CompletionStage<WholeLog> open(
+      PartitionLog local,
+      BooleanSupplier mayHaveLostStart,
+      Supplier<CompletionStage<Void>> beforeUpload) {
+    return TieredLog.open(local, this, mayHaveLostStart, beforeUpload);
   }
 
   @Override
@@ -148,8 +161,19 @@ public final class RemoteShard implements RemoteLogs {
   }
 
   @Override
-  public CompletionStage<Long> seal(LogIdentity log, int leaderEpoch, boolean isMirror) {
-    return LogDownload.seal(this, log, leaderEpoch, isMirror);
+  public CompletionStage<Boolean> isAheadOf(LeaderLog log) {
+    return new NewerRecords(this, log).exist();
+  }
+
+  @Override
+  public CompletionStage<Long> seal(LeaderLog log, boolean isMirror) {
+    return LogDownload.seal(this, log, isMirror);
+  }
+
+  @Override
+  public CompletionStage<Boolean> readRest(
+      PartitionLog local, Function<ByteBuffer, CompletionStage<?>> append) {
+    return asDownload(() -> LogDownload.readRest(this, local, append));
   }
 
   @Override
@@ -171,7 +195,8 @@ public final class RemoteShard implements RemoteLogs {
     return logs;
   }
 
-  boolean isStarted() {
+  @Override
+  public boolean isStarted() {
     return isStarted;
   }
 

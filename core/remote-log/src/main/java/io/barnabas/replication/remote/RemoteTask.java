@@ -11,6 +11,7 @@ import io.barnabas.protocol.RefusedException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +31,7 @@ final class RemoteTask {
   private final RemoteShard remote;
   private final int leaderEpoch;
   private final @Nullable CatalogWriter writer;
+  private final Supplier<CompletionStage<Void>> beforeUpload;
   private final Task rounds;
   private boolean isWoken;
   private boolean isEnded;
@@ -41,7 +43,8 @@ final class RemoteTask {
   private long polledSinceNs;
   private long nextPollNs;
 
-  RemoteTask(TieredLog log, int leaderEpoch) {
+  RemoteTask(TieredLog log, int leaderEpoch, Supplier<CompletionStage<Void>> beforeUpload) {
+    this.beforeUpload = beforeUpload;
     this.log = log;
     this.remote = log.remote();
     this.leaderEpoch = leaderEpoch;
@@ -98,8 +101,12 @@ final class RemoteTask {
 
   private CompletionStage<Long> run() {
     isWoken = false;
+    Supplier<CompletionStage<Boolean>> work =
+        () -> remote.store().here(Stages.done()).thenCompose(_ -> round());
+    // The replica's check needs a permit too, so it must not run inside the round.
     CompletionStage<Boolean> round =
-        remote.rounds().run(() -> remote.store().here(Stages.done()).thenCompose(_ -> round()));
+        (writer == null ? Stages.done() : beforeUpload.get())
+            .thenCompose(_ -> remote.rounds().run(work));
     Stages.onFailure(round, this::note);
     return round.thenApply(this::onRound);
   }

@@ -35,6 +35,7 @@ public final class TieredLog extends RemoteLog {
 
   private final RemoteShard remote;
   private final BooleanSupplier mayHaveLostStart;
+  private final Supplier<CompletionStage<Void>> beforeUpload;
   private final EffectiveRetention retention = new EffectiveRetention(this);
   private RemoteTerms terms;
   private boolean isTiered;
@@ -52,17 +53,25 @@ public final class TieredLog extends RemoteLog {
 
   private @Nullable RemoteReader reader;
 
-  private TieredLog(PartitionLog local, RemoteShard remote, BooleanSupplier mayHaveLostStart) {
+  private TieredLog(
+      PartitionLog local,
+      RemoteShard remote,
+      BooleanSupplier mayHaveLostStart,
+      Supplier<CompletionStage<Void>> beforeUpload) {
     super(local);
     this.remote = remote;
     this.mayHaveLostStart = mayHaveLostStart;
+    this.beforeUpload = beforeUpload;
     terms = remote.host().termsOf(local.identity().topicId());
     isTiered = terms.isTiered();
   }
 
   /** Reads the checkpoint of a log that was just opened. It needs no object store. */
   static CompletionStage<WholeLog> open(
-      PartitionLog local, RemoteShard remote, BooleanSupplier mayHaveLostStart) {
+      PartitionLog local,
+      RemoteShard remote,
+      BooleanSupplier mayHaveLostStart,
+      Supplier<CompletionStage<Void>> beforeUpload) {
     Path folder = local.identity().folder();
     long endOffset = local.logEndOffset();
     return new LocalTier(local)
@@ -77,7 +86,7 @@ public final class TieredLog extends RemoteLog {
             })
         .<WholeLog>thenApply(
             found -> {
-              TieredLog log = new TieredLog(local, remote, mayHaveLostStart);
+              TieredLog log = new TieredLog(local, remote, mayHaveLostStart, beforeUpload);
               found.ifPresent(log::onSaved);
               if (log.startOffset > local.logStartOffset()) {
                 // The log directory's checkpoints are behind. If this deletion fails, the first
@@ -111,7 +120,7 @@ public final class TieredLog extends RemoteLog {
       close();
     }
     if (usesBucket && task == null) {
-      task = new RemoteTask(this, leaderEpoch);
+      task = new RemoteTask(this, leaderEpoch, beforeUpload);
       remote.logs().add(this);
       wake();
     }

@@ -91,6 +91,7 @@ public final class ReplicaLifecycle {
   private final Host host;
   private final Evidence evidence;
   private final Restore restore;
+  private final SnapshotCheck snapshotCheck;
   private final Failback failback;
   private final DiskHealth disk = new DiskHealth();
   private ReplicaTerms terms;
@@ -193,6 +194,8 @@ public final class ReplicaLifecycle {
     this.evidence = new Evidence(world, this::identity, terms.assignment());
     this.restore = new Restore(world, this, evidence, host);
     this.failback = new Failback(world, this, evidence, host);
+    this.snapshotCheck = new SnapshotCheck(world, this, host);
+    snapshotCheck.onTerms();
     suspect(loss);
   }
 
@@ -298,7 +301,7 @@ public final class ReplicaLifecycle {
   }
 
   private boolean allowsRole() {
-    return verdict().allowsRole() && !restore.awaitsBucket();
+    return verdict().allowsRole() && !restore.awaitsBucket() && !snapshotCheck.blocksLeader();
   }
 
   void review() {
@@ -312,6 +315,11 @@ public final class ReplicaLifecycle {
     Verdict verdict = verdict();
     enter(stateOf(verdict), verdict);
     if (replica != null) {
+      if (restore.awaitsBucket()) {
+        snapshotCheck.cancel();
+      } else if (verdict.allowsRole()) {
+        snapshotCheck.startIfDue();
+      }
       replica.apply(allowedTerms());
     }
     publish(false);
@@ -334,6 +342,13 @@ public final class ReplicaLifecycle {
         case CATCH_UP -> catchUp();
       }
     }
+    if (!waiting.isEmpty() && replica != null && !holdsRequests()) {
+      askWaiting();
+    }
+  }
+
+  private boolean holdsRequests() {
+    return isMoving || (snapshotCheck.blocksLeader() && verdict().allowsRole());
   }
 
   private ReplicaState stateOf(Verdict verdict) {
@@ -445,7 +460,10 @@ public final class ReplicaLifecycle {
     return new RefusedException(ErrorCode.KAFKA_STORAGE_ERROR, why);
   }
 
-  /** Passes a request to the leader or follower role. Waits while the log is opening or moving. */
+  /**
+   * Passes a request to the leader or follower role. Waits while the log is opening, moving or
+   * being checked.
+   */
   public <R> CompletionStage<R> ask(Function<Role, CompletionStage<R>> request) {
     RefusedException refusal =
         state instanceof ReplicaState.Closed(String why) ? goodbye(why) : steppedBack();
@@ -458,7 +476,7 @@ public final class ReplicaLifecycle {
     if (moveFailure != null) {
       return CompletableFuture.failedStage(moveFailure);
     }
-    if (replica != null && !isMoving) {
+    if (replica != null && !holdsRequests()) {
       return request.apply(replica.role());
     }
     if (opening != null && opening.isCompletedExceptionally()) {
@@ -536,6 +554,8 @@ public final class ReplicaLifecycle {
   public void apply(ReplicaTerms next) {
     terms = next;
     evidence.apply(next.assignment());
+    restore.onTerms();
+    snapshotCheck.onTerms();
     review();
   }
 
@@ -581,7 +601,7 @@ public final class ReplicaLifecycle {
     stored = place;
   }
 
-  private void noteLoss(String reason) {
+  void noteLoss(String reason) {
     LOG.error("Replica of {} has lost records: {}", partition(), reason);
     suspect(DataLoss.likely(reason));
   }
@@ -649,8 +669,14 @@ public final class ReplicaLifecycle {
     }
 
     @Override
+    public CompletionStage<Void> beforeUpload() {
+      return snapshotCheck.result();
+    }
+
+    @Override
     public void onCaughtUp() {
       restore.onCaughtUp();
+      snapshotCheck.cancel();
       endRepairIf(true);
     }
 
@@ -934,7 +960,12 @@ public final class ReplicaLifecycle {
 
   // Comparison
 
-  private LogEnd ownEnd() {
+  RemoteLogs.LeaderLog asLeader(LogEnd end) {
+    return new RemoteLogs.LeaderLog(
+        identity(), assignment().leaderEpoch(), end.epoch(), end.offset());
+  }
+
+  LogEnd ownEnd() {
     if (replica != null) {
       return LogEnd.of(replica.whole().epochs(), replica.log().writtenOffset());
     }

@@ -7,15 +7,20 @@ import static java.util.concurrent.CompletableFuture.failedStage;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
+import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.LogException;
+import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
+import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.replication.FetchedBatches;
 import io.barnabas.replication.MirrorPartitionMetadata;
 import io.barnabas.replication.RemoteLogs;
 import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaWorld;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -27,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Fills a replica's folder from the bucket. This happens after a restore, and before a replica that
- * has lost all its records starts to lead. Confined to one shard.
+ * has lost records starts to lead. Confined to one shard.
  */
 final class Restore {
   private static final Logger LOG = LoggerFactory.getLogger(Restore.class);
@@ -45,8 +50,14 @@ final class Restore {
   /** Non-null until the downloaded log is open. Requests fail meanwhile, as a download is slow. */
   private RemoteLogs.@Nullable Download download;
 
-  /** Whether the partition may have records even though the local log is empty. */
+  /** Whether the partition may have records that the local log lacks. */
   private boolean isSuspect;
+
+  /** Whether a loss is known. Otherwise the log is suspect only while it is empty. */
+  private boolean hasLost;
+
+  /** The last leader epoch in which the operator has accepted a loss. */
+  private int uncleanEpoch = -1;
 
   /** Whether a missing folder makes the log suspect. For a new partition it does not. */
   private boolean needsFolder;
@@ -71,8 +82,23 @@ final class Restore {
   void suspect(DataLoss loss) {
     if (isKept()) {
       isSuspect |= loss.isLikely();
+      hasLost |= loss.isLikely();
       needsFolder |= !loss.isNone() || !isInSync();
     }
+  }
+
+  void onTerms() {
+    uncleanEpoch = allowsUnclean() ? life.assignment().leaderEpoch() : -1;
+  }
+
+  private boolean allowsUnclean() {
+    return life.assignment().eligibility().allowsUnclean()
+        || uncleanEpoch == life.assignment().leaderEpoch();
+  }
+
+  static boolean isMirror(ReplicaWorld world, LogIdentity log) {
+    MirrorPartitionMetadata mirror = world.fetches().mirrors().termsOf(log);
+    return mirror != null && mirror.state() != MirrorState.PROMOTED;
   }
 
   private boolean isKept() {
@@ -91,27 +117,32 @@ final class Restore {
 
   Fault fault() {
     return new Fault.Incomplete(
-        DataLoss.likely("its log is empty, and the bucket may have its records: " + cause));
+        DataLoss.likely("the bucket may have records that its log lacks: " + cause));
   }
 
   void revise(PartitionLog log) {
-    isSuspect &= log.logEndOffset() == 0;
+    isSuspect &= hasLost || log.logEndOffset() == 0;
     mark(isSuspect && (isMarked || !evidence.isReplaceable()));
   }
 
   /**
-   * Persists the suspicion in a marker file. The empty log has a folder by now, so the next start
-   * would otherwise detect no loss.
+   * Persists the suspicion in a marker file, because the next start would not detect the loss
+   * again.
    */
   private void mark(boolean isWanted) {
     if (isWanted != isMarked) {
       isMarked = isWanted;
-      Path marker = life.identity().folder().resolve(MARKER);
+      Path folder = life.identity().folder();
+      Path marker = folder.resolve(MARKER);
       Stages.watch(
           life.change(
               isWanted
                   ? it -> it.replace(marker, ByteBuffer.allocate(0))
-                  : it -> it.delete(marker)));
+                  : it -> {
+                    if (it.delete(marker)) {
+                      it.syncDirectory(folder);
+                    }
+                  }));
     }
   }
 
@@ -124,9 +155,7 @@ final class Restore {
   void askBucket() {
     if (lookup == null) {
       lookup =
-          life.tasks()
-              .loop("restore of an empty replica", RETRY, this::lookUp)
-              .mayTake(Long.MAX_VALUE);
+          life.tasks().loop("restore of lost records", RETRY, this::lookUp).mayTake(Long.MAX_VALUE);
     }
     if (!lookup.isActive()) {
       lookup.runIn(0);
@@ -134,36 +163,96 @@ final class Restore {
   }
 
   private CompletionStage<Long> lookUp() {
-    if (!awaitsBucket()) {
+    PartitionLog log = life.replica().map(Replica::log).orElse(null);
+    if (!awaitsBucket() || log == null) {
       return completedStage(Task.IDLE);
     }
     int epoch = life.assignment().leaderEpoch();
+    if (!mayChange(log, epoch)) {
+      return completedStage(RETRY.firstMs());
+    }
     MirrorPartitionMetadata mirror = world.fetches().mirrors().termsOf(life.identity());
-    boolean isMirror = mirror != null && mirror.state() != MirrorState.PROMOTED;
+    boolean isMirror = isMirror(world, life.identity());
     if (isMirror && Objects.requireNonNull(mirror).cutEpoch() >= 0) {
       // Skip the bucket: it may hold records that a failback truncated. The source has the rest.
-      return completedStage(onAnswer(epoch, false));
+      return completedStage(onAnswer(log, epoch, true));
     }
-    return seal(epoch, isMirror)
+    return seal(log, epoch, isMirror)
         // A mirror needs no rewind, as it fetches the same records at the same offsets.
         .thenCompose(
-            it ->
-                (isMirror || !awaitsBucket() ? Stages.done() : rewind(it))
-                    .thenApply(_ -> onAnswer(epoch, it.endOffset() > 0)));
+            it -> (isMirror || !awaitsBucket() ? Stages.done() : rewind(it)).thenApply(_ -> it))
+        .thenCompose(it -> appendRest(log, it))
+        .thenApply(isComplete -> onAnswer(log, epoch, isComplete));
   }
 
-  private CompletionStage<Sealed> seal(int epoch, boolean isMirror) {
+  private boolean mayChange(PartitionLog log, int epoch) {
+    return awaitsBucket()
+        && epoch == life.assignment().leaderEpoch()
+        && evidence.verdict(true).allowsRole()
+        && life.isAtRest(log);
+  }
+
+  private CompletionStage<Sealed> seal(PartitionLog log, int epoch, boolean isMirror) {
     if (sealed != null && sealed.epoch() == epoch) {
       return completedStage(sealed);
     }
     return Objects.requireNonNull(host.remote())
-        .seal(life.identity(), epoch, isMirror)
-        .exceptionallyCompose(recovery(this::onNoAnswer))
+        .seal(life.asLeader(life.ownEnd()), isMirror)
+        .exceptionallyCompose(
+            recovery(it -> givesUp(it) ? completedStage(log.logEndOffset()) : failedStage(it)))
         .thenApply(
             endOffset -> {
               sealed = new Sealed(epoch, endOffset, nowNs());
               return sealed;
             });
+  }
+
+  /** Completes with false if the log still lacks records, and must be downloaded as a whole. */
+  private CompletionStage<Boolean> appendRest(PartitionLog log, Sealed end) {
+    long endOffset = log.logEndOffset();
+    if (!mayChange(log, end.epoch())) {
+      return interrupted();
+    }
+    if (endOffset >= end.endOffset()) {
+      return completedStage(true);
+    }
+    LOG.error(
+        "Partition {} ends at offset {} on its best replica. It is restored from the bucket up to offset {}; any later records are lost",
+        life.partition(),
+        endOffset,
+        end.endOffset());
+    if (endOffset == 0) {
+      return completedStage(false);
+    }
+    cause = "downloading up to offset " + end.endOffset();
+    return Objects.requireNonNull(host.remote())
+        .readRest(log, batches -> append(log, end.epoch(), batches))
+        .whenComplete(
+            (_, failure) -> {
+              if (failure != null && Stages.causeOf(failure) instanceof LogException.Unavailable) {
+                sealed = null;
+              } else if (failure != null && givesUp(failure)) {
+                sealed =
+                    new Sealed(
+                        end.epoch(), log.logEndOffset(), nowNs()); // the retry rewinds groups
+              }
+            });
+  }
+
+  private CompletionStage<Void> append(PartitionLog log, int epoch, ByteBuffer batches) {
+    if (!mayChange(log, epoch)) {
+      return interrupted();
+    }
+    if (!host.mayUseReserve() && !life.takeRoom(batches.remaining())) {
+      return failedStage(
+          new IOException("its restore needs more space in " + life.identity().directory()));
+    }
+    return FetchedBatches.append(
+        batches, log.config(), it -> log.append(it, -1, AppendOrigin.REPLICATION));
+  }
+
+  private static <T> CompletionStage<T> interrupted() {
+    return failedStage(new LogException.Unavailable("the restore was interrupted"));
   }
 
   /** Rewinds groups before the first write, or they would skip new records below their offsets. */
@@ -174,7 +263,7 @@ final class Restore {
   }
 
   private CompletionStage<Void> onNoRewind(Sealed end, Throwable failure) {
-    boolean isOptional = end.endOffset() == 0 || life.assignment().eligibility().allowsUnclean();
+    boolean isOptional = end.endOffset() == 0 || allowsUnclean();
     if (isOptional && nowNs() - end.timeNs() >= PATIENCE_NS) {
       LOG.error(
           "Partition {} continues at offset {}; groups with higher committed offsets will skip records: {}",
@@ -195,33 +284,27 @@ final class Restore {
     return world.shard().clock().monotonicNs();
   }
 
-  private CompletionStage<Long> onNoAnswer(Throwable failure) {
-    boolean goesOn = life.assignment().eligibility().allowsUnclean();
+  /** Reports a failure, and returns whether to lead without the bucket's records. */
+  private boolean givesUp(Throwable failure) {
+    boolean goesOn = allowsUnclean();
     cause =
-        failure.getMessage()
+        Fault.textOf(failure)
             + (goesOn ? "" : ". unclean.leader.election.enable=true on the topic ends the wait");
     LOG.error(
         "Partition {} {}: {}",
         life.partition(),
-        goesOn ? "continues with no data" : "waits for the bucket",
+        goesOn ? "continues without the bucket's records" : "waits for the bucket",
         cause);
     life.review();
-    return goesOn ? completedStage(0L) : failedStage(failure);
+    return goesOn;
   }
 
-  private long onAnswer(int epoch, boolean hasRecords) {
+  private long onAnswer(PartitionLog log, int epoch, boolean isComplete) {
     sealed = null;
-    PartitionLog log = life.replica().map(Replica::log).orElse(null);
-    if (!awaitsBucket() || log == null) {
-      return Task.IDLE;
-    }
-    if (epoch != life.assignment().leaderEpoch() || !life.isAtRest(log)) {
+    if (!mayChange(log, epoch)) {
       return RETRY.firstMs();
     }
-    if (hasRecords) {
-      LOG.error(
-          "Partition {} is empty on all replicas. It is restored from the bucket; later records are lost",
-          life.partition());
+    if (!isComplete) {
       isRefilled = true;
       life.discard(() -> life.load(this::refill));
     } else {
@@ -235,16 +318,27 @@ final class Restore {
     RemoteLogs remote = host.remote();
     Path folder = life.identity().folder();
     return (isKept() ? life.onLane(it -> it.exists(folder.resolve(MARKER))) : completedStage(false))
-        .thenAccept(exists -> isMarked = exists)
+        .thenAccept(
+            exists -> {
+              isMarked = exists;
+              hasLost |= exists;
+            })
         .thenCompose(_ -> needsFolder ? life.onLane(it -> it.exists(folder)) : completedStage(true))
         .thenAccept(exists -> isSuspect |= isMarked || !exists)
         .thenCompose(
             _ -> remote != null && remote.isRestored(life.identity()) ? download() : Stages.done());
   }
 
+  /**
+   * The old log's journal entries and checkpoints must not be applied to the new one after a crash.
+   */
   private CompletionStage<?> refill() {
-    Path folder = life.identity().folder();
-    return life.onLane(it -> it.deleteRecursively(folder)).thenCompose(_ -> download());
+    ShardJournal journal = host.journal();
+    return (journal == null ? Stages.done() : journal.forgetDurably(life.identity()))
+        .thenCompose(_ -> PartitionLog.deleteUnopened(world.shard(), life.identity(), null))
+        .thenRun(() -> life.store(StartPoint.UNKNOWN, 0))
+        .thenCompose(_ -> host.checkpoint())
+        .thenCompose(_ -> download());
   }
 
   /**
@@ -259,7 +353,7 @@ final class Restore {
 
   private CompletionStage<Void> download() {
     if (life.tasks().isClosed()) {
-      return failedStage(new LogException.Unavailable("the restore was interrupted"));
+      return interrupted();
     }
     RemoteLogs remote = Objects.requireNonNull(host.remote());
     download = remote.download(life.identity(), life.terms().logConfig(), host::roomBytes);
