@@ -1,5 +1,7 @@
 package io.barnabas.replication;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import io.barnabas.environment.Internal;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
@@ -8,10 +10,8 @@ import io.barnabas.log.StartPoint;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /** The remote storage operations that a shard's replicas need. Confined to that shard. */
 @Internal
@@ -19,14 +19,14 @@ public interface RemoteLogs {
   /**
    * Completes with the {@link RemoteLog} of a log that was just opened. It needs no object store.
    * After a failure the local log is closed.
-   *
-   * @param mayHaveLostStart whether the local log start offset may come from a lost segment
-   * @param beforeUpload must succeed before each round of a leader's work on the bucket
    */
-  CompletionStage<WholeLog> open(
-      PartitionLog local,
-      BooleanSupplier mayHaveLostStart,
-      Supplier<CompletionStage<Void>> beforeUpload);
+  CompletionStage<WholeLog> open(PartitionLog local, Replica.Owner owner);
+
+  /** Like {@link #open}, but also for a broker without a bucket. */
+  static CompletionStage<WholeLog> wholeOf(PartitionLog local, Replica.Owner owner) {
+    RemoteLogs remote = owner.remote();
+    return remote == null ? completedStage(new WholeLog(local)) : remote.open(local, owner);
+  }
 
   /** False while the broker is starting. */
   boolean isStarted();

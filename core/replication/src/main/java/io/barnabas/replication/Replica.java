@@ -146,7 +146,7 @@ public final class Replica {
     Listening listening = new Listening(owner);
     return PartitionLog.open(
             world.shard(), identity, terms.logConfig(), start, listening, owner.journal())
-        .thenCompose(log -> wholeOf(log, owner))
+        .thenCompose(log -> RemoteLogs.wholeOf(log, owner))
         .thenApply(
             whole -> {
               whole.local().advanceHighWatermark(highWatermark);
@@ -154,13 +154,6 @@ public final class Replica {
               listening.replica = replica;
               return replica;
             });
-  }
-
-  private static CompletionStage<WholeLog> wholeOf(PartitionLog log, Owner owner) {
-    RemoteLogs remote = owner.remote();
-    return remote == null
-        ? CompletableFuture.completedStage(new WholeLog(log))
-        : remote.open(log, owner::mayHaveLostStart, owner::beforeUpload);
   }
 
   private void configureRemote() {
@@ -373,7 +366,7 @@ public final class Replica {
     Listening listening = new Listening(owner);
     long highWatermark = log.highWatermark();
     return PartitionLog.open(world.shard(), identity, log.config(), start, listening, journal)
-        .thenCompose(opened -> wholeOf(opened, owner))
+        .thenCompose(opened -> RemoteLogs.wholeOf(opened, owner))
         .thenAccept(
             opened -> {
               closeRemote();

@@ -247,7 +247,7 @@ final class RestoredLogs {
             () ->
                 !choice.isNewest()
                     ? catalog.get().thenCompose(it -> SavedBatches.of(store.shard(), objects, it))
-                    : SavedBatches.newest(store.shard(), objects, saved, 0))
+                    : SavedBatches.newest(store.shard(), objects, saved))
         .thenApply(it -> damage == Damage.PACKS ? it.withoutLostPacks() : it);
   }
 

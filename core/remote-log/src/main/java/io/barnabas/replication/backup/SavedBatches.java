@@ -69,12 +69,9 @@ public record SavedBatches(
    * Reads from the restore point or the latest catalog. The catalog is used if it extends beyond
    * the restore point, or if no restore point has the partition (with tiering only, or in a bucket
    * of 0.3.0).
-   *
-   * @param toleranceMs the restore point is still preferred if the catalog is at most this much
-   *     newer
    */
   public static CompletionStage<SavedBatches> newest(
-      Shard shard, RemotePartition objects, Optional<SavedLog> saved, long toleranceMs) {
+      Shard shard, RemotePartition objects, Optional<SavedLog> saved) {
     return objects
         .latestUnlessLost()
         .thenCompose(
@@ -83,7 +80,7 @@ public record SavedBatches(
                     .filter(
                         it ->
                             latest.endOffset() <= it.endOffset()
-                                || latest.author().timeMs() - it.timeMs() <= toleranceMs)
+                                || latest.author().timeMs() <= it.timeMs())
                     .map(it -> of(shard, objects, it))
                     .orElseGet(() -> of(shard, objects, latest)));
   }

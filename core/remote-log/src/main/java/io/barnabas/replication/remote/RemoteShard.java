@@ -13,6 +13,7 @@ import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.CopyLimit;
 import io.barnabas.replication.Permits;
 import io.barnabas.replication.RemoteLogs;
+import io.barnabas.replication.Replica;
 import io.barnabas.replication.WholeLog;
 import io.barnabas.replication.backup.SavedLog;
 import java.nio.ByteBuffer;
@@ -21,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -142,11 +142,8 @@ public final class RemoteShard implements RemoteLogs {
   }
 
   @Override
-  public CompletionStage<WholeLog> open(
-      PartitionLog local,
-      BooleanSupplier mayHaveLostStart,
-      Supplier<CompletionStage<Void>> beforeUpload) {
-    return TieredLog.open(local, this, mayHaveLostStart, beforeUpload);
+  public CompletionStage<WholeLog> open(PartitionLog local, Replica.Owner owner) {
+    return TieredLog.open(local, this, owner);
   }
 
   @Override

@@ -16,12 +16,12 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.Reading;
 import io.barnabas.replication.RemoteLog;
+import io.barnabas.replication.Replica;
 import io.barnabas.replication.WholeLog;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +34,7 @@ public final class TieredLog extends RemoteLog {
   private static final Catalog.Summary NOTHING = Catalog.EMPTY.summary();
 
   private final RemoteShard remote;
-  private final BooleanSupplier mayHaveLostStart;
-  private final Supplier<CompletionStage<Void>> beforeUpload;
+  private final Replica.Owner owner;
   private final EffectiveRetention retention = new EffectiveRetention(this);
   private RemoteTerms terms;
   private boolean isTiered;
@@ -53,25 +52,17 @@ public final class TieredLog extends RemoteLog {
 
   private @Nullable RemoteReader reader;
 
-  private TieredLog(
-      PartitionLog local,
-      RemoteShard remote,
-      BooleanSupplier mayHaveLostStart,
-      Supplier<CompletionStage<Void>> beforeUpload) {
+  private TieredLog(PartitionLog local, RemoteShard remote, Replica.Owner owner) {
     super(local);
     this.remote = remote;
-    this.mayHaveLostStart = mayHaveLostStart;
-    this.beforeUpload = beforeUpload;
+    this.owner = owner;
     terms = remote.host().termsOf(local.identity().topicId());
     isTiered = terms.isTiered();
   }
 
   /** Reads the checkpoint of a log that was just opened. It needs no object store. */
   static CompletionStage<WholeLog> open(
-      PartitionLog local,
-      RemoteShard remote,
-      BooleanSupplier mayHaveLostStart,
-      Supplier<CompletionStage<Void>> beforeUpload) {
+      PartitionLog local, RemoteShard remote, Replica.Owner owner) {
     Path folder = local.identity().folder();
     long endOffset = local.logEndOffset();
     return new LocalTier(local)
@@ -86,7 +77,7 @@ public final class TieredLog extends RemoteLog {
             })
         .<WholeLog>thenApply(
             found -> {
-              TieredLog log = new TieredLog(local, remote, mayHaveLostStart, beforeUpload);
+              TieredLog log = new TieredLog(local, remote, owner);
               found.ifPresent(log::onSaved);
               if (log.startOffset > local.logStartOffset()) {
                 // The log directory's checkpoints are behind. If this deletion fails, the first
@@ -120,7 +111,7 @@ public final class TieredLog extends RemoteLog {
       close();
     }
     if (usesBucket && task == null) {
-      task = new RemoteTask(this, leaderEpoch, beforeUpload);
+      task = new RemoteTask(this, leaderEpoch, owner::beforeUpload);
       remote.logs().add(this);
       wake();
     }
@@ -479,7 +470,7 @@ public final class TieredLog extends RemoteLog {
   }
 
   boolean mayHaveLostStart() {
-    return mayHaveLostStart.getAsBoolean();
+    return owner.mayHaveLostStart();
   }
 
   void count(RemoteShard.Event event, long amount) {

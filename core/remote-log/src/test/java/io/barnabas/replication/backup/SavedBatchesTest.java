@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class SavedBatchesTest extends BackupFixture {
-  private long newestEnd(Optional<SavedLog> saved, long toleranceMs) {
-    return await(SavedBatches.newest(shard, objects, saved, toleranceMs)).saved().endOffset();
+  private long newestEnd(Optional<SavedLog> saved) {
+    return await(SavedBatches.newest(shard, objects, saved)).saved().endOffset();
   }
 
   @Test
@@ -103,29 +103,28 @@ class SavedBatchesTest extends BackupFixture {
   }
 
   @Test
-  void aCatalogReplacesThePointOnlyIfItIsLongerAndMuchLater() {
+  void aCatalogReplacesThePointOnlyIfItIsLongerAndLater() {
     upload(data(0));
     Optional<SavedLog> saved = Optional.of(point(0, 2, pack(data(1))));
     world.runFor(60_000_000_000L);
     upload(data(1));
-    assertThat(await(SavedBatches.newest(shard, objects, saved, 0)).saved())
+    assertThat(await(SavedBatches.newest(shard, objects, saved)).saved())
         .isEqualTo(saved.orElseThrow());
 
     upload(data(2));
 
-    assertThat(newestEnd(saved, 120_000)).isEqualTo(2);
-    assertThat(newestEnd(saved, 30_000)).isEqualTo(3);
-    assertThat(newestEnd(Optional.empty(), 120_000)).isEqualTo(3);
+    assertThat(newestEnd(saved)).isEqualTo(3);
+    assertThat(newestEnd(Optional.empty())).isEqualTo(3);
   }
 
   @Test
   void aPartitionThatLostItsCatalogsIsNotEmpty() {
-    assertThat(newestEnd(Optional.empty(), 0)).isZero();
+    assertThat(newestEnd(Optional.empty())).isZero();
     upload(data(0));
     upload(data(1));
     bucket.remove(objects.catalogKey(1));
     bucket.remove(objects.catalogKey(2));
 
-    assertFails(SavedBatches.newest(shard, objects, Optional.empty(), 0), Reason.MISSING);
+    assertFails(SavedBatches.newest(shard, objects, Optional.empty()), Reason.MISSING);
   }
 }
