@@ -104,6 +104,12 @@ public final class Replica {
     /** The follower has taken so much from its leader. */
     default void onReplicated(int bytes) {}
 
+    /** Completes when a leader may overwrite the bucket's copy of the log with its own. */
+    @Internal
+    default CompletionStage<Void> beforeUpload() {
+      return Stages.done();
+    }
+
     /** Null where the broker has no bucket. */
     @Internal
     default @Nullable RemoteLogs remote() {
@@ -140,7 +146,7 @@ public final class Replica {
     Listening listening = new Listening(owner);
     return PartitionLog.open(
             world.shard(), identity, terms.logConfig(), start, listening, owner.journal())
-        .thenCompose(log -> wholeOf(log, owner))
+        .thenCompose(log -> RemoteLogs.wholeOf(log, owner))
         .thenApply(
             whole -> {
               whole.local().advanceHighWatermark(highWatermark);
@@ -148,13 +154,6 @@ public final class Replica {
               listening.replica = replica;
               return replica;
             });
-  }
-
-  private static CompletionStage<WholeLog> wholeOf(PartitionLog log, Owner owner) {
-    RemoteLogs remote = owner.remote();
-    return remote == null
-        ? CompletableFuture.completedStage(new WholeLog(log))
-        : remote.open(log, owner::mayHaveLostStart);
   }
 
   private void configureRemote() {
@@ -367,7 +366,7 @@ public final class Replica {
     Listening listening = new Listening(owner);
     long highWatermark = log.highWatermark();
     return PartitionLog.open(world.shard(), identity, log.config(), start, listening, journal)
-        .thenCompose(opened -> wholeOf(opened, owner))
+        .thenCompose(opened -> RemoteLogs.wholeOf(opened, owner))
         .thenAccept(
             opened -> {
               closeRemote();
