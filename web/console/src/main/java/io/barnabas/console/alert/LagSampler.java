@@ -106,7 +106,7 @@ final class LagSampler {
     known.removeIf(group -> !GroupCheck.isKnown(group));
     history.ask(
         it -> {
-          it.addPaced(System.currentTimeMillis(), known);
+          it.add(System.currentTimeMillis(), known);
           return true;
         });
   }

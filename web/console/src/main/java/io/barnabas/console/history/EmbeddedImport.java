@@ -14,7 +14,7 @@ import java.sql.Statement;
  * console may have written to the embedded database even though a server was configured.
  */
 final class EmbeddedImport {
-  private static final int BATCH_ROWS = 1_000;
+  private static final int BATCH_ROWS = 100;
 
   private EmbeddedImport() {}
 
@@ -29,10 +29,16 @@ final class EmbeddedImport {
     }
     Tables from = Tables.of(embedded);
     Tables to = Tables.of(address);
-    try (Connection file = embedded.connect()) {
-      from.create(file);
+    try (Connection file = embedded.connect();
+        Statement settings = file.createStatement()) {
+      from.createChannels(file);
+      from.createBlocks(file);
+      RowMigration.run(file, from, /* isEmbedded= */ true);
+      to.createBlocks(server);
+      // Otherwise H2 loads all blocks before it returns the first.
+      settings.execute("set lazy_query_execution true");
       server.setAutoCommit(false);
-      copy(file, from.lag(), server, to.lag());
+      copy(file, from.blocks(), server, to.blocks());
       copy(file, from.channel(), server, to.channel());
       server.commit();
       server.setAutoCommit(true);

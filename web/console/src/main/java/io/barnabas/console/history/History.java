@@ -1,9 +1,7 @@
 package io.barnabas.console.history;
 
 import io.barnabas.console.group.GroupLag;
-import io.barnabas.console.group.PartitionLag;
 import io.barnabas.console.post.Channel;
-import io.barnabas.environment.Internal;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -11,42 +9,30 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps how far groups were behind, for a week and up to half a million rows, in a database. What
- * is asked of it is understood by H2, PostgreSQL, MySQL, MariaDB and SQLite. Any thread may call;
- * one works at a time.
+ * Keeps how far groups were behind, for a week and at a step that grows with age, in a database.
+ * What is asked of it is understood by H2, PostgreSQL, MySQL, MariaDB and SQLite. Any thread may
+ * call; one works at a time.
  */
 public final class History implements AutoCloseable {
-  private static final long KEPT_MS = TimeUnit.DAYS.toMillis(7);
-  private static final int MAX_ROWS = 500_000;
-
+  private static final Pattern UNSTORABLE = Pattern.compile("[\\x00\\p{Cs}]");
   private static final int MAX_GROUP_CHARS = 500;
   private static final int PATIENCE_SECONDS = 5;
 
-  /** With more committed offsets than this, a row holds a group's lag in a whole topic. */
-  private static final int MAX_PARTITION_ROWS = 5_000;
-
-  private static final long PAUSE_MS_PER_ROW = 20;
-  private static final long MAX_PAUSE_MS = TimeUnit.MINUTES.toMillis(10);
-
   private final Connection database;
   private final Tables tables;
-
-  /** The first write forgets too, or a console that restarts often never would. */
-  private int addedRows = MAX_ROWS;
-
-  private long forgotMs;
-  private long pacedMs;
-  private long pauseMs;
+  private final boolean isEmbedded;
+  private @Nullable LagStore store;
+  private long compactedWindowEndMs;
   private LagSampleFilter plateaus = LagSampleFilter.NONE;
 
-  private History(Connection database, Tables tables) {
+  private History(Connection database, Tables tables, boolean isEmbedded) {
+    this.isEmbedded = isEmbedded;
     this.database = database;
     this.tables = tables;
   }
@@ -60,9 +46,9 @@ public final class History implements AutoCloseable {
     Connection database = address.connect();
     try {
       Tables tables = Tables.of(address);
-      tables.create(database);
+      tables.createChannels(database);
       EmbeddedImport.run(address, database);
-      return new History(database, tables);
+      return new History(database, tables, address.url().isEmpty());
     } catch (SQLException e) {
       database.close();
       throw e;
@@ -75,13 +61,13 @@ public final class History implements AutoCloseable {
   }
 
   /** Databases have an end to their texts, and groups may have any name. */
-  private static String cut(String group) {
+  static String cut(String group) {
     return storable(group.length() > MAX_GROUP_CHARS ? group.substring(0, MAX_GROUP_CHARS) : group);
   }
 
   /** PostgreSQL refuses a NUL, and no database takes half a surrogate pair. */
   static String storable(String text) {
-    return text.replaceAll("[\\x00\\p{Cs}]", "?");
+    return UNSTORABLE.matcher(text).replaceAll("?");
   }
 
   /**
@@ -91,97 +77,23 @@ public final class History implements AutoCloseable {
   public synchronized void add(long atMs, List<GroupLag> groups) throws SQLException {
     LagSampleFilter next = plateaus.after(atMs, groups);
     if (!next.due().isEmpty()) {
-      // One commit for all rows: a server flushes its log at each.
-      database.setAutoCommit(false);
-      try {
-        insert(next.due());
-      } finally {
-        database.setAutoCommit(true);
-      }
+      store().append(Tier.SAMPLE, atMs, next.due());
     }
     plateaus = next;
-    if (addedRows > MAX_ROWS / 100 || atMs - forgotMs > LagSampleFilter.MAX_GAP_MS) {
-      addedRows = 0;
-      forgotMs = atMs;
-      forget(atMs - KEPT_MS);
+    if (Tier.RECENT.windowEndMs(atMs) != compactedWindowEndMs) {
+      store().compact(atMs, LagStore.MAX_BYTES);
+      compactedWindowEndMs = Tier.RECENT.windowEndMs(atMs);
     }
   }
 
-  /**
-   * As {@link #add}, but skips samples and sums up partitions, so that thousands of busy groups do
-   * not replace the whole history within a minute.
-   */
-  @Internal
-  public synchronized void addPaced(long atMs, List<GroupLag> groups) throws SQLException {
-    if (atMs >= pacedMs && atMs - pacedMs < pauseMs) {
-      return;
+  /** Prepared at first use, so that alert channels work even if the migration fails. */
+  private LagStore store() throws SQLException {
+    if (store == null) {
+      tables.createBlocks(database);
+      RowMigration.run(database, tables, isEmbedded);
+      store = new LagStore(database, tables);
     }
-    boolean isLarge =
-        groups.stream().mapToInt(it -> it.partitions().size()).sum() > MAX_PARTITION_ROWS;
-    add(atMs, isLarge ? groups.stream().map(History::byTopic).toList() : groups);
-    long rows = plateaus.due().stream().mapToLong(it -> it.group().partitions().size()).sum();
-    pacedMs = atMs;
-    pauseMs = isLarge ? Math.min(MAX_PAUSE_MS, rows * PAUSE_MS_PER_ROW) : 0;
-  }
-
-  private static GroupLag byTopic(GroupLag group) {
-    Map<String, PartitionLag> topics = new TreeMap<>();
-    for (PartitionLag it : group.partitions()) {
-      topics.merge(
-          it.topic(),
-          it,
-          (sum, _) ->
-              new PartitionLag(
-                  it.topic(),
-                  -1,
-                  sum.committed() + it.committed(),
-                  sum.end() + it.end(),
-                  Math.max(0, sum.lag()) + Math.max(0, it.lag()),
-                  Math.max(sum.lagMs(), it.lagMs()),
-                  null));
-    }
-    return new GroupLag(
-        group.id(), group.state(), group.protocol(), List.of(), List.copyOf(topics.values()));
-  }
-
-  private void insert(List<LagSampleFilter.Sample> samples) throws SQLException {
-    try (PreparedStatement row =
-        database.prepareStatement("insert into " + tables.lag() + " values (?, ?, ?, ?, ?, ?)")) {
-      for (LagSampleFilter.Sample sample : samples) {
-        String group = cut(sample.group().id());
-        for (PartitionLag partition : sample.group().partitions()) {
-          row.setLong(1, sample.atMs());
-          row.setString(2, group);
-          row.setString(3, partition.topic());
-          row.setInt(4, partition.partition());
-          row.setLong(5, Math.max(0, partition.lag()));
-          row.setLong(6, partition.lagMs());
-          row.addBatch();
-          addedRows++;
-        }
-      }
-      row.executeBatch();
-    }
-  }
-
-  private void forget(long beforeMs) throws SQLException {
-    long firstMs = beforeMs;
-    try (Statement statement = database.createStatement();
-        ResultSet last =
-            statement.executeQuery(
-                "select at from "
-                    + tables.lag()
-                    + " order by at desc limit 1 offset "
-                    + MAX_ROWS)) {
-      if (last.next()) {
-        firstMs = Math.max(firstMs, last.getLong(1) + 1);
-      }
-    }
-    try (PreparedStatement old =
-        database.prepareStatement("delete from " + tables.lag() + " where at < ?")) {
-      old.setLong(1, firstMs);
-      old.executeUpdate();
-    }
+    return store;
   }
 
   /**
@@ -211,42 +123,12 @@ public final class History implements AutoCloseable {
   /** The same in some topics only. */
   public synchronized Series of(String group, long sinceMs, Predicate<String> topics)
       throws SQLException {
+    // A plateau that reaches past sinceMs has a point at most MAX_GAP_MS earlier.
+    long firstMs = Math.max(0, sinceMs) - LagSampleFilter.MAX_GAP_MS;
     LagChart chart = new LagChart();
-    try (PreparedStatement rows =
-        database.prepareStatement(
-            "select at, topic, place, behind, behind_ms, consumer from "
-                + tables.lag()
-                + " where consumer = ? and at >= ?")) {
-      rows.setString(1, cut(group));
-      rows.setLong(2, lastRowBefore(group, sinceMs));
-      ResultSet found = rows.executeQuery();
-      while (found.next()) {
-        // MySQL compares without trailing spaces.
-        if (topics.test(found.getString(2)) && cut(group).equals(found.getString(6))) {
-          chart.add(
-              found.getLong(1),
-              found.getString(2),
-              found.getInt(3),
-              found.getLong(4),
-              found.getLong(5));
-        }
-      }
-    }
-    plateaus.unwritten(group).ifPresent(latest -> chart.add(latest, topics));
+    store().read(cut(group), firstMs).forEach(it -> chart.add(it.only(topics)));
+    plateaus.unwritten(group).ifPresent(latest -> chart.add(latest.point().only(topics)));
     return chart.since(sinceMs);
-  }
-
-  /** Where a plateau may begin that reaches past a time; that time if there is no such row. */
-  private long lastRowBefore(String group, long atMs) throws SQLException {
-    try (PreparedStatement rows =
-        database.prepareStatement(
-            "select max(at) from " + tables.lag() + " where consumer = ? and at < ? and at >= ?")) {
-      rows.setString(1, cut(group));
-      rows.setLong(2, atMs);
-      rows.setLong(3, atMs - LagSampleFilter.MAX_GAP_MS);
-      ResultSet found = rows.executeQuery();
-      return found.next() && found.getObject(1) != null ? found.getLong(1) : atMs;
-    }
   }
 
   /** Where alerts are sent to. */

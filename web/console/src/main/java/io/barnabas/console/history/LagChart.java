@@ -1,60 +1,38 @@
 package io.barnabas.console.history;
 
-import io.barnabas.console.group.PartitionLag;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
-/** Builds a group's lag series from its history rows, which are not evenly spaced in time. */
+/** Builds a group's lag series from its stored points, which are not evenly spaced in time. */
 final class LagChart {
-  /**
-   * A long series is reduced to this many time slices, which is enough for a chart. Each slice
-   * keeps its first and last point.
-   */
+  /** A long series is downsampled to this many steps, which is enough for a chart. */
   private static final int SLICES = 300;
 
-  private record Lag(long messages, long ms) {}
+  private final NavigableMap<Long, LagPoint> points = new TreeMap<>();
 
-  private final NavigableMap<Long, Map<String, Lag>> points = new TreeMap<>();
-
-  void add(long atMs, String topic, int partition, long messages, long ms) {
-    points
-        .computeIfAbsent(atMs, _ -> new HashMap<>())
-        .put(partition < 0 ? topic : topic + "-" + partition, new Lag(messages, ms));
-  }
-
-  void add(LagSampleFilter.Sample sample, Predicate<String> topics) {
-    for (PartitionLag it : sample.group().partitions()) {
-      if (topics.test(it.topic())) {
-        add(sample.atMs(), it.topic(), it.partition(), Math.max(0, it.lag()), it.lagMs());
-      }
+  void add(LagPoint point) {
+    if (!point.topics().isEmpty()) {
+      points.put(point.atMs(), point);
     }
   }
 
   History.Series since(long sinceMs) {
     cutAt(sinceMs);
-    History.Series series =
-        new History.Series(
-            new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new TreeMap<>());
-    points
-        .values()
-        .forEach(
-            at ->
-                at.keySet()
-                    .forEach(
-                        name -> series.partitions().computeIfAbsent(name, _ -> new ArrayList<>())));
-    points.forEach(
-        (atMs, lags) -> {
-          if (points.size() <= 2 * SLICES || isAtEdgeOfSlice(atMs)) {
-            append(series, atMs, lags);
-          }
-        });
-    return series;
+    List<LagPoint> shown = new ArrayList<>(points.values());
+    if (shown.size() > 2 * SLICES) {
+      shown = Downsampling.toStep(shown, (points.lastKey() - points.firstKey()) / SLICES + 1);
+    }
+    return new History.Series(
+        shown.stream().map(it -> TimeUnit.MILLISECONDS.toSeconds(it.atMs())).toList(),
+        shown.stream().map(LagPoint::messages).toList(),
+        shown.stream().map(it -> it.lagMs() / 1000.0).toList(),
+        partitionsOf(shown));
   }
 
   /**
@@ -62,40 +40,44 @@ final class LagChart {
    * there.
    */
   private void cutAt(long sinceMs) {
-    Map.Entry<Long, Map<String, Lag>> before = points.lowerEntry(sinceMs);
-    Map.Entry<Long, Map<String, Lag>> after = points.ceilingEntry(sinceMs);
+    Map.Entry<Long, LagPoint> before = points.lowerEntry(sinceMs);
+    Map.Entry<Long, LagPoint> after = points.ceilingEntry(sinceMs);
     points.headMap(sinceMs).clear();
     if (before != null
         && after != null
-        && messagesOf(before.getValue()).equals(messagesOf(after.getValue()))) {
-      long earlierMs = after.getKey() - sinceMs;
-      Map<String, Lag> then = new HashMap<>(after.getValue());
-      then.replaceAll((_, lag) -> new Lag(lag.messages(), Math.max(0, lag.ms() - earlierMs)));
-      points.put(sinceMs, then);
+        && before.getValue().messages() == after.getValue().messages()) {
+      points.put(sinceMs, after.getValue().backdatedTo(sinceMs));
     }
   }
 
-  private static Map<String, Long> messagesOf(Map<String, Lag> lags) {
-    return lags.entrySet().stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().messages()));
+  private static SortedMap<String, List<Long>> partitionsOf(List<LagPoint> shown) {
+    SortedMap<String, List<Long>> series = new TreeMap<>();
+    List<List<Long>> columns = List.of();
+    for (int i = 0; i < shown.size(); i++) {
+      if (i == 0 || !shown.get(i).hasPartitionsOf(shown.get(i - 1))) {
+        columns = columnsOf(shown.get(i), series, shown.size());
+      }
+      int column = 0;
+      for (LagPoint.Topic topic : shown.get(i).topics()) {
+        for (long messages : topic.messages()) {
+          columns.get(column++).set(i, messages);
+        }
+      }
+    }
+    return series;
   }
 
-  private boolean isAtEdgeOfSlice(long atMs) {
-    Long before = points.lowerKey(atMs);
-    Long after = points.higherKey(atMs);
-    return before == null || after == null || sliceOf(before) != sliceOf(after);
-  }
-
-  private long sliceOf(long atMs) {
-    return (atMs - points.firstKey()) * SLICES / (points.lastKey() - points.firstKey() + 1);
-  }
-
-  private static void append(History.Series series, long atMs, Map<String, Lag> lags) {
-    series.times().add(TimeUnit.MILLISECONDS.toSeconds(atMs));
-    series.messages().add(lags.values().stream().mapToLong(Lag::messages).sum());
-    series.seconds().add(lags.values().stream().mapToLong(Lag::ms).max().orElse(0) / 1000.0);
-    series
-        .partitions()
-        .forEach((name, values) -> values.add(lags.getOrDefault(name, new Lag(0, 0)).messages()));
+  /** Returns the series of each of the point's partitions, adding those that are missing. */
+  private static List<List<Long>> columnsOf(
+      LagPoint point, Map<String, List<Long>> series, int size) {
+    List<List<Long>> columns = new ArrayList<>();
+    for (LagPoint.Topic topic : point.topics()) {
+      for (int partition : topic.partitions()) {
+        String name = partition < 0 ? topic.name() : topic.name() + "-" + partition;
+        columns.add(
+            series.computeIfAbsent(name, _ -> new ArrayList<>(Collections.nCopies(size, 0L))));
+      }
+    }
+    return columns;
   }
 }

@@ -19,7 +19,11 @@ record LagSampleFilter(Map<String, Plateau> byGroup, List<Sample> due) {
 
   static final LagSampleFilter NONE = new LagSampleFilter(Map.of(), List.of());
 
-  record Sample(long atMs, GroupLag group) {}
+  record Sample(long atMs, GroupLag group) {
+    LagPoint point() {
+      return LagPoint.of(atMs, group.partitions());
+    }
+  }
 
   record Plateau(long writtenMs, Sample latest) {
     boolean isWritten() {

@@ -16,9 +16,10 @@ import java.util.UUID;
 record Tables(String prefix, boolean isMySql) {
   private static final int NAME_CHARS = 20;
   private static final int HASH_CHARS = 8;
-  private static final String LAG_COLUMNS =
-      "at bigint not null, consumer varchar(500) not null, topic varchar(249) not null,"
-          + " place int not null, behind bigint not null, behind_ms bigint not null";
+  static final String BLOCK_KEY = "end_ms, slot, window_ms, bytes, id";
+  private static final String BLOCK_COLUMNS =
+      "end_ms bigint not null, slot int not null, window_ms bigint not null, bytes int not null,"
+          + " id bigint not null";
   private static final String CHANNEL_COLUMNS =
       "id bigint primary key, kind varchar(20) not null, url varchar(2000) not null";
 
@@ -45,8 +46,8 @@ record Tables(String prefix, boolean isMySql) {
   }
 
   /**
-   * Quoted only for MySQL, where {@code lag} is reserved. In other databases, quoting would change
-   * the case of the existing table's name.
+   * The table of releases before 0.6.0. Quoted only for MySQL, where {@code lag} is reserved. In
+   * other databases, quoting would change the case of the existing table's name.
    */
   String lag() {
     return isMySql ? "`" + prefix + "lag`" : prefix + "lag";
@@ -56,30 +57,36 @@ record Tables(String prefix, boolean isMySql) {
     return prefix + "channel";
   }
 
-  /** Creates the missing tables. Several brokers may do so concurrently. */
-  void create(Connection database) throws SQLException {
-    try (Statement statement = database.createStatement()) {
-      if (!has(database, lag())) {
-        createLag(statement);
-      }
-      if (!has(database, channel())) {
-        statement.execute(
-            "create table if not exists %s (%s)%s"
-                .formatted(channel(), CHANNEL_COLUMNS, isMySql ? MYSQL_TEXT : ""));
-      }
-    }
+  String blocks() {
+    return prefix + "lag_block";
   }
 
-  private void createLag(Statement statement) throws SQLException {
-    String create = "create table if not exists " + lag() + " (" + LAG_COLUMNS;
-    if (isMySql) {
-      // MySQL's older row formats can index only 767 bytes of a column.
-      statement.execute(create + ", index (consumer(190), at), index (at))" + MYSQL_TEXT);
-    } else {
-      statement.execute(create + ")");
-      statement.execute(
-          "create index if not exists %s_by_consumer on %<s (consumer, at)".formatted(lag()));
-      statement.execute("create index if not exists %s_by_time on %<s (at)".formatted(lag()));
+  void createChannels(Connection database) throws SQLException {
+    create(database, channel(), CHANNEL_COLUMNS);
+  }
+
+  void createBlocks(Connection database) throws SQLException {
+    String binary = isMySql ? "mediumblob" : "bytea";
+    create(
+        database,
+        blocks(),
+        "%s, points %s not null, primary key (%s)".formatted(BLOCK_COLUMNS, binary, BLOCK_KEY));
+  }
+
+  /** Creates the table if it is missing. Several brokers may do so concurrently. */
+  private void create(Connection database, String table, String columns) throws SQLException {
+    if (has(database, table)) {
+      return;
+    }
+    String create =
+        "create table if not exists %s (%s)%s".formatted(table, columns, isMySql ? MYSQL_TEXT : "");
+    try (Statement statement = database.createStatement()) {
+      statement.execute(create);
+    } catch (SQLException e) {
+      throw new SQLException(
+          "%s. If the user may not create tables, run \"%s\" and grant select, insert and delete"
+              .formatted(e.getMessage(), create),
+          e);
     }
   }
 
@@ -87,7 +94,7 @@ record Tables(String prefix, boolean isMySql) {
    * Checked before creating a table, because the database user may be allowed to write to tables
    * but not to create them.
    */
-  private static boolean has(Connection database, String table) {
+  static boolean has(Connection database, String table) {
     try (Statement statement = database.createStatement();
         ResultSet _ = statement.executeQuery("select 1 from " + table + " where 1 = 0")) {
       return true;

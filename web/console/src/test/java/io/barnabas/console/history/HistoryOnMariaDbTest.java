@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +78,18 @@ class HistoryOnMariaDbTest {
     try (History history = History.open(first)) {
       assertThat(history.channels()).as("imported only once").isEmpty();
     }
+    try (Connection database = first.connect();
+        Statement sql = database.createStatement()) {
+      sql.execute(
+          "create table "
+              + Tables.of(first).lag()
+              + " select 10000 as at, 'rows' as consumer, 'orders' as topic, 0 as place,"
+              + " 42 as behind, 0 as behind_ms");
+    }
+    try (History history = History.open(first)) {
+      assertThat(history.of("rows", 0, _ -> true).messages()).containsExactly(42L);
+    }
+    ReleasedTables.assertSharedByNodes(first);
   }
 
   private static void outliveAnOutage(MariaDbServer server, HistoryAddress address)

@@ -1,6 +1,7 @@
 package io.barnabas.console.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.console.group.GroupLag;
@@ -24,6 +25,21 @@ class HistoryOnServerTest {
     try (History history = History.open(address)) {
       ReleasedTables.assertReadable(history);
     }
+    ReleasedTables.assertSharedByNodes(address);
+  }
+
+  private static void assertChannelsWorkWithoutTheRightToCreateTables(
+      PostgresServer server, HistoryAddress owner) throws IOException, SQLException {
+    ReleasedTables.fill(owner);
+    server.run("revoke create on schema public from public");
+    server.run("create role writer; grant all on lag, channel to writer");
+    String url = owner.url() + "&options=-c%20role=writer";
+    try (History history = History.open(new HistoryAddress(url, DRIVERS, owner.file()))) {
+      assertThatThrownBy(() -> history.add(0, List.of()))
+          .hasMessageContaining("run \"create table if not exists lag_block (");
+      assertThat(history.channels()).hasSize(1);
+    }
+    server.run("drop table lag, channel");
   }
 
   @Test
@@ -49,6 +65,7 @@ class HistoryOnServerTest {
     assumeTrue(programs != null, "there is no PostgreSQL (Debian: apt install postgresql)");
     try (PostgresServer server = PostgresServer.start(programs)) {
       HistoryAddress address = new HistoryAddress(server.url(), DRIVERS, Path.of("unused"));
+      assertChannelsWorkWithoutTheRightToCreateTables(server, address);
       server.run("create database released");
       assertOldTablesStayReadable(
           new HistoryAddress(

@@ -9,7 +9,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 /**
  * Creates the tables as the first release did, and has the assertions that every database must
@@ -56,6 +58,29 @@ final class ReleasedTables {
           .containsExactly((long) names.indexOf(name));
     }
     assertThat(history.of("old", 0, _ -> true).messages()).isEmpty();
+  }
+
+  /** Two nodes write and compact at the same time. */
+  static void assertSharedByNodes(HistoryAddress address) throws SQLException {
+    try (History first = History.open(address);
+        History second = History.open(address)) {
+      assertThat(first.of("shared", 0, _ -> true).times()).isEmpty();
+      CompletableFuture<Void> other = CompletableFuture.runAsync(() -> addEveryOther(second, 1));
+      addEveryOther(first, 0);
+      other.join();
+      assertThat(first.of("shared", 0, _ -> true).messages())
+          .isEqualTo(LongStream.range(0, 60).boxed().toList());
+    }
+  }
+
+  private static void addEveryOther(History history, long firstMinute) {
+    try {
+      for (long minute = firstMinute; minute < 60; minute += 2) {
+        history.add(minute * 60_000, List.of(group("shared", minute)));
+      }
+    } catch (SQLException e) {
+      throw new AssertionError(e);
+    }
   }
 
   private static GroupLag group(String id, long lag) {
