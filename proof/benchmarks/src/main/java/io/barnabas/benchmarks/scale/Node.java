@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A broker launched by the start script. Closing it kills the process and deletes the data. */
-final class Node implements AutoCloseable {
+public final class Node implements AutoCloseable {
   private static final double MB = 1 << 20;
 
   private final String readyText;
@@ -37,8 +37,13 @@ final class Node implements AutoCloseable {
    * Starts a Barnabas broker without waiting for it to be ready. The console listens on {@code port
    * + 1}.
    */
-  Node(Path home, int port, List<String> settings) throws IOException, InterruptedException {
-    this(port, "Barnabas is ready", folder -> prepare(home, folder, port, settings));
+  public Node(Path home, int port, List<String> settings) throws IOException, InterruptedException {
+    this(home, port, "4L6g3nShT-eMCtK--X86sw", settings);
+  }
+
+  public Node(Path home, int port, String clusterId, List<String> settings)
+      throws IOException, InterruptedException {
+    this(port, "Barnabas is ready", folder -> prepare(home, folder, port, clusterId, settings));
   }
 
   Node(int port, String readyText, Setup setup) throws IOException, InterruptedException {
@@ -49,7 +54,8 @@ final class Node implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(removeAtExit);
   }
 
-  private static List<String> prepare(Path home, Path folder, int port, List<String> settings)
+  private static List<String> prepare(
+      Path home, Path folder, int port, String clusterId, List<String> settings)
       throws IOException, InterruptedException {
     List<String> lines =
         new ArrayList<>(
@@ -59,18 +65,21 @@ final class Node implements AutoCloseable {
                 "log.dirs=" + folder.resolve("data")));
     lines.addAll(settings);
     String file = Files.write(folder.resolve("server.properties"), lines).toString();
-    run(home + "/bin/kafka-storage.sh", "format", "-t", "4L6g3nShT-eMCtK--X86sw", "-c", file);
+    run(home + "/bin/kafka-storage.sh", "format", "-t", clusterId, "-c", file);
     return List.of(home + "/bin/kafka-server-start.sh", file);
   }
 
   private Process launch() throws IOException {
-    return new ProcessBuilder(command)
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().put("LOG_DIR", folder.toString());
+    return builder
         .redirectErrorStream(true)
         .redirectOutput(folder.resolve("output").toFile())
         .start();
   }
 
-  private static String run(String... command) throws IOException, InterruptedException {
+  /** Returns the output of a command, and throws if the command fails. */
+  public static String run(String... command) throws IOException, InterruptedException {
     Process tool = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(tool.getInputStream().readAllBytes(), UTF_8);
     if (tool.waitFor() != 0) {
@@ -79,7 +88,7 @@ final class Node implements AutoCloseable {
     return output;
   }
 
-  String address() {
+  public String address() {
     return "127.0.0.1:" + port;
   }
 
@@ -91,7 +100,7 @@ final class Node implements AutoCloseable {
     return Files.readString(folder.resolve("output"));
   }
 
-  void awaitReady() throws IOException, InterruptedException {
+  public void awaitReady() throws IOException, InterruptedException {
     while (!output().contains(readyText)) {
       if (process.waitFor(100, TimeUnit.MILLISECONDS)) {
         throw new IOException("The broker did not start: " + output());
@@ -100,7 +109,7 @@ final class Node implements AutoCloseable {
   }
 
   double cpuSeconds() throws IOException {
-    return new ProcessFigures(process.pid()).cpuSeconds();
+    return figures().cpuSeconds();
   }
 
   /** Waits up to a minute for background work to finish, then returns the CPU time used. */
@@ -115,22 +124,46 @@ final class Node implements AutoCloseable {
     return seconds;
   }
 
-  Usage usage() throws IOException, InterruptedException {
-    ProcessFigures figures = new ProcessFigures(process.pid());
-    double residentMb = figures.residentBytes() / MB;
-    String histogram =
-        run(
-                System.getProperty("java.home") + "/bin/jcmd",
-                Long.toString(process.pid()),
-                "GC.class_histogram")
-            .strip();
-    return new Usage(
-        Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1)) / MB,
-        residentMb,
-        figures.openFiles());
+  /** Holds the log directory {@code data}, and {@code server.log}. */
+  public Path folder() {
+    return folder;
   }
 
-  void crashAndRestart() throws IOException, InterruptedException {
+  public boolean isAlive() {
+    return process.isAlive();
+  }
+
+  public ProcessFigures figures() throws IOException {
+    if (!isAlive()) {
+      throw new IOException("The broker at " + address() + " exited with " + process.exitValue());
+    }
+    return new ProcessFigures(process.pid());
+  }
+
+  Usage usage() throws IOException, InterruptedException {
+    double residentMb = figures().residentBytes() / MB;
+    return new Usage(heapMb(classHistogram()), residentMb, figures().openFiles());
+  }
+
+  /** Runs a full GC, and counts the live objects. */
+  public String classHistogram() throws IOException, InterruptedException {
+    String jcmd = System.getProperty("java.home") + "/bin/jcmd";
+    return run(jcmd, Long.toString(process.pid()), "GC.class_histogram").strip();
+  }
+
+  public static double heapMb(String histogram) {
+    return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1)) / MB;
+  }
+
+  /** Restarts after a clean shutdown. */
+  public void restart() throws IOException, InterruptedException {
+    process.destroy();
+    process.waitFor();
+    process = launch();
+    awaitReady();
+  }
+
+  public void crashAndRestart() throws IOException, InterruptedException {
     kill();
     process = launch();
     awaitReady();
@@ -167,7 +200,7 @@ final class Node implements AutoCloseable {
     delete(folder);
   }
 
-  private static void delete(Path tree) {
+  public static void delete(Path tree) {
     try (Stream<Path> files = Files.walk(tree)) {
       for (Path file : files.toList().reversed()) {
         Files.delete(file);

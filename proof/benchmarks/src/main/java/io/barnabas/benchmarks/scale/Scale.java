@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "scale",
     mixinStandardHelpOptions = true,
-    subcommands = {Soak.class, PartitionTimes.class},
+    subcommands = PartitionTimes.class,
     description =
         "Measures a new broker at the usual size and at ten times it. Fails if CPU time or heap grow more than fifteenfold.")
 public final class Scale implements Callable<Integer> {

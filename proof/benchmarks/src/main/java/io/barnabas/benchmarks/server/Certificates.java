@@ -22,7 +22,7 @@ public final class Certificates {
   }
 
   /** Makes a key in a broker's folder, and gives the settings that name it, the same for both. */
-  static List<String> settings(Path folder) throws IOException {
+  public static List<String> settings(Path folder) throws IOException {
     try {
       Instant from = Instant.now().minus(HOUR);
       Authority authority = Authority.create("CN=Benchmark", from, HOUR.multipliedBy(24));

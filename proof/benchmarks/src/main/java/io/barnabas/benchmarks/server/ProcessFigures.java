@@ -112,6 +112,10 @@ public final class ProcessFigures {
     }
   }
 
+  public long threads() throws IOException {
+    return numberOf(Files.readString(folder.resolve("status")), "Threads:");
+  }
+
   /** How many files and sockets it has open. */
   public long openFiles() throws IOException {
     try (Stream<Path> descriptors = Files.list(folder.resolve("fd"))) {
