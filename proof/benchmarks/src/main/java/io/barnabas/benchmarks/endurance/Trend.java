@@ -5,7 +5,7 @@ import java.util.Arrays;
 /** Decides whether a series of evenly spaced samples still climbs in its second half. */
 final class Trend {
   /** The quantiles of a saw-tooth move by up to this share of its height as its phase shifts. */
-  private static final double PHASE_SHARE = 0.15;
+  private static final double PHASE_SHARE = 0.2;
 
   private Trend() {}
 
