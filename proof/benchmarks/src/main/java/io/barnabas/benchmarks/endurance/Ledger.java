@@ -120,6 +120,10 @@ final class Ledger {
     partitions.get(partition).committedOffset = offset;
   }
 
+  synchronized boolean isFlowing() {
+    return partitions.stream().anyMatch(it -> it.read > 0);
+  }
+
   synchronized boolean isDrained() {
     return partitions.stream().allMatch(it -> it.read > 0 && it.read >= it.acknowledged);
   }

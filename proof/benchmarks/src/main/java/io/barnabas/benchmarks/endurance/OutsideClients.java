@@ -147,7 +147,11 @@ record OutsideClients(Deployment cluster, Path script, Path errors) {
         String[] fields = Objects.requireNonNull(output.readLine()).split(" ", 3);
         ledger.read(Integer.parseInt(fields[0]), Long.parseLong(fields[1]), fields[2]);
       }
-      Ledger.require(process.isAlive(), "The consumer of " + ledger.topic() + " has exited");
+      if (!process.isAlive()) {
+        // kcat exits if its coordinator is unavailable for a while.
+        process = null;
+        throw new IOException("The consumer has exited; see clients.log");
+      }
     }
   }
 }

@@ -49,10 +49,16 @@ final class Workload implements AutoCloseable {
     return new Ledger(name, 0);
   }
 
-  private void flow(Ledger ledger, Duration period, Workers.Round write, Workers.Round read) {
+  /** Waits for the first record, because all clients at once would swamp cold, starved JVMs. */
+  private void flow(Ledger ledger, Duration period, Workers.Round write, Workers.Round read)
+      throws InterruptedException {
     ledgers.add(ledger);
     writers.repeat(ledger.topic() + " producer", Workers.STEP, write);
     readers.repeat(ledger.topic() + " consumer", period, read);
+    while (!ledger.isFlowing()) {
+      check();
+      Thread.sleep(SECOND);
+    }
   }
 
   private void startMirrorAndSchedule() throws Exception {
