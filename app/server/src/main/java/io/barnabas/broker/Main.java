@@ -77,7 +77,7 @@ public final class Main {
       var _ = LoginConfig.of(config);
       Optional<HttpServers> http = openHttp(config, logging);
       RegistryFeature schemas = new RegistryFeature(config);
-      BrokerProcess process = BrokerProcess.start(budget, schemas);
+      BrokerProcess process = BrokerProcess.start(budget, schemas, CopyDetector.factory());
       schemas.onStarted(process);
       // Clients are served from here on, so a signal must find the hook while the console starts.
       CompletableFuture<Optional<Console>> console = new CompletableFuture<>();

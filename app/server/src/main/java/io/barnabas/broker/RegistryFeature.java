@@ -79,7 +79,8 @@ final class RegistryFeature implements NodeFeature, NodeFeature.Factory, Feature
                   Runtime.getRuntime().maxMemory()),
               process.join().stateMemory().of(StateMemory.Kind.SCHEMAS),
               access::mirroredEndOffset,
-              access::schemaDeletions);
+              access::schemaDeletions,
+              access::schemaIdGaps);
     }
     return registry;
   }

@@ -55,9 +55,10 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
       StoreConfig config,
       StateMemory.Account memory,
       ToLongFunction<String> mirroredEnds,
-      IntSupplier deletions) {
+      IntSupplier deletions,
+      IntSupplier idGaps) {
     this.cluster = cluster;
-    this.log = new SchemaLog(cluster, config, memory, mirroredEnds, deletions);
+    this.log = new SchemaLog(cluster, config, memory, mirroredEnds, deletions, idGaps);
     this.schemas = new ParsedSchemas(config);
     Thread.Builder threads = Thread.ofPlatform().daemon().name("schema-registry");
     maintenance = new BlockingTask(threads, "schema registry", 0, MAINTENANCE_MS, this::maintain);
@@ -69,7 +70,7 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
    * @param cluster a client whose bootstrap server is this node; it is closed with the registry
    */
   public static Registry start(Cluster cluster, StoreConfig config) {
-    return start(cluster, config, config.ownMemory(), _ -> 0, () -> 0);
+    return start(cluster, config, config.ownMemory(), _ -> 0, () -> 0, () -> 0);
   }
 
   /** Starts a registry inside a broker, where the schemas share memory with the broker's state. */
@@ -79,8 +80,9 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
       StoreConfig config,
       StateMemory.Account memory,
       ToLongFunction<String> mirroredEnds,
-      IntSupplier deletions) {
-    return new Registry(cluster, config, memory, mirroredEnds, deletions);
+      IntSupplier deletions,
+      IntSupplier idGaps) {
+    return new Registry(cluster, config, memory, mirroredEnds, deletions, idGaps);
   }
 
   private void maintain() {

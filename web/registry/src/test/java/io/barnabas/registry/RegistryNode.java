@@ -70,16 +70,17 @@ public final class RegistryNode implements AutoCloseable {
 
   /** Starts a fresh registry that skips no ids for earlier tests' deletions of the topic. */
   public RegistryCalls serve(StoreConfig store) {
-    return serve(store, () -> 0);
+    return serve(store, () -> 0, () -> 0);
   }
 
   public RegistryCalls serveAfterDeletions(StoreConfig store) {
-    return serve(store, access()::schemaDeletions);
+    return serve(store, access()::schemaDeletions, access()::schemaIdGaps);
   }
 
-  private RegistryCalls serve(StoreConfig store, IntSupplier deletions) {
+  RegistryCalls serve(StoreConfig store, IntSupplier deletions, IntSupplier idGaps) {
     Registry registry =
-        Registry.start(connect(), store, store.ownMemory(), access()::mirroredEndOffset, deletions);
+        Registry.start(
+            connect(), store, store.ownMemory(), access()::mirroredEndOffset, deletions, idGaps);
     HttpFront front = new HttpFront("schema registry", endpoint, config);
     closers.add(front::close);
     closers.add(registry::close);

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -307,6 +308,23 @@ class SchemasTopicTest {
 
     assertThat(api.delete("/subjects/s?permanent=true").json()).hasSize(160).isEqualTo(versions);
     assertThat(api.get("/subjects?deleted=true").json()).isEmpty();
+  }
+
+  @Test
+  void eachContextSkipsEachGapOnceAboveItsHighestId() {
+    create(1, Map.of("cleanup.policy", "compact"));
+    node.produce(0, key("a", 1), value("a", 1, 90_000_000, "int", ""));
+    AtomicInteger gaps = new AtomicInteger(1_000);
+    RegistryCalls api = node.serve(WRITES_EXISTING, () -> 0, gaps::get);
+    assertThat(api.register("twin", "'int'").id()).isEqualTo(90_000_000);
+    assertThat(api.register("b", avro("B")).id()).isEqualTo(90_001_001);
+    assertThat(api.register(":.lost:b", avro("B")).id()).isEqualTo(1_001);
+
+    RegistryCalls restarted = node.serve(WRITES_EXISTING, () -> 0, gaps::get);
+    assertThat(restarted.register("c", avro("C")).id()).isEqualTo(90_001_002);
+    assertThat(restarted.register(":.lost:c", avro("C")).id()).isEqualTo(1_002);
+    gaps.addAndGet(500);
+    assertThat(api.register("d", avro("D")).id()).isEqualTo(90_001_503);
   }
 
   @Test

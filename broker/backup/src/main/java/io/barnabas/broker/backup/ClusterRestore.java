@@ -278,7 +278,7 @@ public final class ClusterRestore {
                     var image = new RestoredImage(backup.metadata(), config, target, owner, out);
                     topics.forEach(
                         it -> image.add(it, logs.epochOf(it) + 1, nowMs, logs.sizeOf(it)));
-                    return image.build();
+                    return image.build(nowMs);
                   });
             });
   }

@@ -9,6 +9,8 @@ import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.ReplicaSet;
 import io.barnabas.metadata.image.RetentionHold;
+import io.barnabas.metadata.image.SchemaIdGaps;
+import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.metadata.placement.ReplicaSpread;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.ConfigRecord;
@@ -117,8 +119,18 @@ final class RestoredImage {
     placed += topic.partitions();
   }
 
-  ClusterImage build() {
-    return delta.apply();
+  /**
+   * A restored {@code _schemas} ends with failover markers. Without that topic, a gap replaces
+   * them.
+   */
+  ClusterImage build(long nowMs) {
+    ClusterImage image = delta.apply();
+    if (image.topics().find(SchemasTopic.NAME) != null) {
+      return image;
+    }
+    ImageDelta gap = new ImageDelta(image);
+    gap.replay(SchemaIdGaps.add(image, nowMs));
+    return gap.apply();
   }
 
   /**

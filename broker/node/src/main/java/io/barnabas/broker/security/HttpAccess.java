@@ -137,6 +137,12 @@ public final class HttpAccess implements ListenerAccess {
     return ClusterState.SCHEMA_DELETIONS.get(member.image().get());
   }
 
+  @Internal
+  @Override
+  public int schemaIdGaps() {
+    return ClusterState.SCHEMA_ID_GAPS.get(member.image().get());
+  }
+
   @Override
   public Optional<Object> topicStamp(String topic) {
     return Optional.ofNullable(member.image().get().topics().find(topic));

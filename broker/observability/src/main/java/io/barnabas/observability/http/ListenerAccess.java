@@ -59,6 +59,12 @@ public interface ListenerAccess {
     return 0;
   }
 
+  /** The sum of the gaps that the schema registry must leave in its ids. */
+  @Internal
+  default int schemaIdGaps() {
+    return 0;
+  }
+
   /** Checks the user's password, which may take milliseconds. */
   boolean accepts(String user, String password);
 

@@ -15,6 +15,7 @@ import io.barnabas.metadata.image.ImageDifference;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataReplayException;
 import io.barnabas.metadata.image.MetadataVersion;
+import io.barnabas.metadata.image.SchemaIdGaps;
 import io.barnabas.metadata.mirror.TopicTransitions;
 import io.barnabas.metadata.policy.ChangePolicy;
 import io.barnabas.metadata.policy.PolicyReview;
@@ -306,7 +307,8 @@ public final class Controller implements ControllerLink {
     List<Message> records = new ArrayList<>();
     for (Waiting<?> asked : group) {
       long startNs = shard.clock().monotonicNs();
-      List<Message> own = asked.decide(handler, seen, startNs);
+      List<Message> own =
+          SchemaIdGaps.addTo(asked.decide(handler, seen, startNs), seen, shard.clock().wallMs());
       observer.onDecided(startNs - asked.queuedNs, shard.clock().monotonicNs() - startNs);
       noteIfError(asked.fault);
       if (!own.isEmpty()) {

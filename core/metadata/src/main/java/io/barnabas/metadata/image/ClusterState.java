@@ -60,6 +60,10 @@ public final class ClusterState {
   public static final StateKey<Integer> SCHEMA_DELETIONS =
       new StateKey<>(PREFIX + "schemas.deletions", INT.orElse(0));
 
+  /** The sum of all {@link SchemaIdGaps}. */
+  public static final StateKey<Integer> SCHEMA_ID_GAPS =
+      new StateKey<>(PREFIX + "schemas.id.gaps", INT.orElse(0));
+
   private static final Set<String> FOR_OPERATORS =
       Set.of(DRAINING.name(), BALANCED.name(), GENERATION.name());
 

@@ -13,6 +13,8 @@ final class ContextIds {
   /** The id in the latest {@code HighestId} record. */
   private int marked;
 
+  private int skippedGaps;
+
   void add(StoredVersion version) {
     versions.add(version.id(), version);
     note(version.id());
@@ -33,6 +35,18 @@ final class ContextIds {
 
   List<StoredVersion> withId(int id) {
     return versions.get(id);
+  }
+
+  void noteSkipped(int gaps) {
+    skippedGaps = gaps;
+  }
+
+  /**
+   * The part of the cluster's gaps that is not skipped yet. A larger stored sum is another
+   * cluster's.
+   */
+  int pendingOf(int gaps) {
+    return gaps >= skippedGaps ? gaps - skippedGaps : gaps;
   }
 
   int highest() {

@@ -26,6 +26,7 @@ final class LogFollower {
   private final SchemasTopic topic;
   private final long limitBytes;
   private final IntSupplier deletions;
+  private final IntSupplier idGaps;
   private final Consumer<ByteBuffer> onWriteId;
   private final ReentrantLock lock = new ReentrantLock();
   private final AtomicLong attempts = new AtomicLong();
@@ -45,11 +46,13 @@ final class LogFollower {
       SchemasTopic topic,
       long limitBytes,
       IntSupplier deletions,
+      IntSupplier idGaps,
       Consumer<ByteBuffer> onWriteId) {
     this.partition = partition;
     this.topic = topic;
     this.limitBytes = limitBytes;
     this.deletions = deletions;
+    this.idGaps = idGaps;
     this.onWriteId = onWriteId;
   }
 
@@ -105,6 +108,7 @@ final class LogFollower {
     if (current.offset() != end || !hasSameLeader(route)) {
       current = readTo(end, route, current, deadline);
     }
+    current.state().requireGaps(idGaps.getAsInt());
     current.reachedEnd();
     View view = new View(route, current, attempt);
     last = view;

@@ -8,6 +8,7 @@ import io.barnabas.registry.store.SchemaRecord.HighestVersion;
 import io.barnabas.registry.store.SchemaRecord.Kind;
 import io.barnabas.registry.store.SchemaRecord.Noop;
 import io.barnabas.registry.store.SchemaRecord.Setting;
+import io.barnabas.registry.store.SchemaRecord.SkippedGaps;
 import io.barnabas.registry.store.SchemaRecord.SubjectDeletion;
 import io.barnabas.registry.store.SchemaRecord.VersionTombstone;
 import io.barnabas.schema.QualifiedSubject;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordFormat {
   private static final String HIGHEST_ID = "__barnabas.highest.id";
+  private static final String SKIPPED_GAPS = "__barnabas.skipped.gaps";
   private static final String HIGHEST_VERSION = "__barnabas.highest.version:";
 
   /** This field also marks a schema that Barnabas stored as sent, rather than in canonical form. */
@@ -58,6 +60,8 @@ final class RecordFormat {
                   .<ObjectNode>setAll(context(it))
                   .put("magic", 0);
           case HighestId it -> key("NOOP", HIGHEST_ID + QualifiedSubject.resolve(it.context(), ""));
+          case SkippedGaps it ->
+              key("NOOP", SKIPPED_GAPS + QualifiedSubject.resolve(it.context(), ""));
           case HighestVersion it -> key("NOOP", HIGHEST_VERSION + it.subject());
           case Noop _ -> StoredJson.object().put("keytype", "NOOP").put("magic", 0);
         });
@@ -89,6 +93,7 @@ final class RecordFormat {
           case Setting it -> it.json() == null ? null : StoredJson.object(it.json());
           case Context it -> it.exists() ? context(it) : null;
           case HighestId it -> StoredJson.object().put("id", it.id());
+          case SkippedGaps it -> StoredJson.object().put("sum", it.sum());
           case VersionTombstone _, Noop _ -> null;
         };
     return value == null ? null : StoredJson.bytes(value);
@@ -142,6 +147,11 @@ final class RecordFormat {
   private static SchemaRecord marker(String name, @Nullable ByteBuffer bytes) {
     if (name.startsWith(HIGHEST_VERSION)) {
       return new HighestVersion(name.substring(HIGHEST_VERSION.length()), version(bytes));
+    }
+    if (name.startsWith(SKIPPED_GAPS) && bytes != null) {
+      return new SkippedGaps(
+          QualifiedSubject.contextOf(name.substring(SKIPPED_GAPS.length())),
+          StoredJson.number(value(bytes), "sum"));
     }
     return name.startsWith(HIGHEST_ID) && bytes != null
         ? new HighestId(

@@ -3,6 +3,7 @@ package io.barnabas.registry.store;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.environment.Internal;
 import io.barnabas.registry.store.SchemaRecord.Context;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -174,10 +175,12 @@ public final class Registrations {
         isImport
             ? imported(state, subject, submission, candidate)
             : evolved(state, subject, submission, candidate);
-    List<SchemaRecord> records =
-        state.hasContext(added.context())
-            ? List.of(added)
-            : List.of(new Context(added.context(), true), added);
+    List<SchemaRecord> records = new ArrayList<>();
+    if (!state.hasContext(added.context())) {
+      records.add(new Context(added.context(), true));
+    }
+    state.gapsSkippedBy(added).ifPresent(records::add);
+    records.add(added);
     return new Change<>(records, new Registered(added, true));
   }
 

@@ -9,6 +9,7 @@ import io.barnabas.registry.store.SchemaRecord.HighestVersion;
 import io.barnabas.registry.store.SchemaRecord.Kind;
 import io.barnabas.registry.store.SchemaRecord.Noop;
 import io.barnabas.registry.store.SchemaRecord.Setting;
+import io.barnabas.registry.store.SchemaRecord.SkippedGaps;
 import io.barnabas.registry.store.SchemaRecord.SubjectDeletion;
 import io.barnabas.registry.store.SchemaRecord.VersionTombstone;
 import io.barnabas.schema.QualifiedSubject;
@@ -80,6 +81,9 @@ public final class RegistryState {
 
   private long skippedElsewhere;
 
+  /** The sum of the id gaps in the cluster's metadata. */
+  private int requiredGaps;
+
   /**
    * @param highestIds the highest ids that this node has seen, possibly in records that are now
    *     lost
@@ -107,6 +111,7 @@ public final class RegistryState {
         case Setting it -> set(new SettingKey(it.kind(), it.subject()), it.json());
         case HighestVersion it -> mark(it);
         case HighestId it -> idsOf(it.context()).mark(it.id());
+        case SkippedGaps it -> idsOf(it.context()).noteSkipped(it.sum());
         case Context it -> list(it);
         case Noop _ -> {}
       }
@@ -214,7 +219,13 @@ public final class RegistryState {
       case Setting it ->
           setting(it.kind(), it.subject()).isPresent() ? 0 : entryBytes(it.subject(), it.json());
       case Context it -> contextBytes(it.name());
-      case VersionTombstone _, SubjectDeletion _, HighestId _, HighestVersion _, Noop _ -> 0;
+      case VersionTombstone _,
+          SubjectDeletion _,
+          HighestId _,
+          SkippedGaps _,
+          HighestVersion _,
+          Noop _ ->
+          0;
     };
   }
 
@@ -382,7 +393,7 @@ public final class RegistryState {
    * used in records.
    */
   synchronized void skipIds() {
-    ids.keySet().forEach(it -> skippedIds.put(it, lastUnusableId(it) + (long) FAILOVER_GAP));
+    ids.keySet().forEach(it -> skippedIds.put(it, lastIdInLog(it) + FAILOVER_GAP));
     skippedElsewhere += FAILOVER_GAP;
   }
 
@@ -397,8 +408,28 @@ public final class RegistryState {
   /** The highest assigned or skipped id. A new schema gets the id after it. */
   @Internal
   public synchronized int lastUnusableId(String context) {
-    long skipped = skippedIds.getOrDefault(context, skippedElsewhere);
-    return Math.clamp(skipped, highestId(context), Integer.MAX_VALUE);
+    return Math.clamp(lastIdInLog(context) + pendingGaps(context), 0, Integer.MAX_VALUE);
+  }
+
+  private long lastIdInLog(String context) {
+    return Math.max(skippedIds.getOrDefault(context, skippedElsewhere), highestId(context));
+  }
+
+  synchronized void requireGaps(int sum) {
+    requiredGaps = sum;
+  }
+
+  private int pendingGaps(String context) {
+    ContextIds known = ids.get(context);
+    return known == null ? requiredGaps : known.pendingOf(requiredGaps);
+  }
+
+  /** The record to write with a version whose id lies beyond the pending gaps. */
+  synchronized Optional<SkippedGaps> gapsSkippedBy(StoredVersion added) {
+    String context = added.context();
+    return pendingGaps(context) > 0 && added.id() > lastUnusableId(context)
+        ? Optional.of(new SkippedGaps(context, requiredGaps))
+        : Optional.empty();
   }
 
   synchronized List<HighestId> highestIds() {

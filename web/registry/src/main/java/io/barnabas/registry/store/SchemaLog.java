@@ -54,7 +54,7 @@ public final class SchemaLog {
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
   public SchemaLog(Cluster cluster, StoreConfig config) {
-    this(cluster, config, config.ownMemory(), _ -> 0, () -> 0);
+    this(cluster, config, config.ownMemory(), _ -> 0, () -> 0, () -> 0);
   }
 
   /**
@@ -63,6 +63,7 @@ public final class SchemaLog {
    * @param memory accounts for the stored schemas; new schemas are rejected above its limit
    * @param mirroredEnds see {@code ListenerAccess.mirroredEndOffset}
    * @param deletions see {@code ListenerAccess.schemaDeletions}
+   * @param idGaps see {@code ListenerAccess.schemaIdGaps}
    */
   @Internal
   public SchemaLog(
@@ -70,7 +71,8 @@ public final class SchemaLog {
       StoreConfig config,
       StateMemory.Account memory,
       ToLongFunction<String> mirroredEnds,
-      IntSupplier deletions) {
+      IntSupplier deletions,
+      IntSupplier idGaps) {
     this.mirroredEnds = mirroredEnds;
     this.config = config;
     this.memory = memory;
@@ -82,6 +84,7 @@ public final class SchemaLog {
             topic,
             config.loadLimitBytes(),
             deletions,
+            idGaps,
             id -> awaited.updateAndGet(own -> id.equals(own) ? null : own));
   }
 

@@ -10,6 +10,7 @@ sealed interface SchemaRecord
         SchemaRecord.Setting,
         SchemaRecord.Context,
         SchemaRecord.HighestId,
+        SchemaRecord.SkippedGaps,
         SchemaRecord.HighestVersion,
         SchemaRecord.Noop {
 
@@ -54,6 +55,9 @@ sealed interface SchemaRecord
    * @param version 0 for the tombstone
    */
   record HighestVersion(String subject, int version) implements SchemaRecord {}
+
+  /** The sum of the cluster's id gaps that a context's ids have skipped already. */
+  record SkippedGaps(String context, int sum) implements SchemaRecord {}
 
   record Noop() implements SchemaRecord {}
 }

@@ -69,7 +69,8 @@ class SchemaLogTest {
 
   private SchemaLog open() {
     clients.add(node.connect());
-    return new SchemaLog(clients.getLast(), DEFAULTS, DEFAULTS.ownMemory(), _ -> 0, () -> 0);
+    return new SchemaLog(
+        clients.getLast(), DEFAULTS, DEFAULTS.ownMemory(), _ -> 0, () -> 0, () -> 0);
   }
 
   private static Change<Integer> nextId(RegistryState state, String subject) {
@@ -161,7 +162,7 @@ class SchemaLogTest {
     clients.add(
         new Cluster(inner.config(), new ClientLoop(inner.loop().shard(), lossy, inner::close)));
     SchemaLog log =
-        new SchemaLog(clients.getLast(), DEFAULTS, DEFAULTS.ownMemory(), _ -> 0, () -> 0);
+        new SchemaLog(clients.getLast(), DEFAULTS, DEFAULTS.ownMemory(), _ -> 0, () -> 0, () -> 0);
 
     assertThat(List.of(add(log, "a"), add(log, "b"))).containsExactly(1, 2);
     assertThat(losses.get()).isNotPositive();
@@ -253,7 +254,8 @@ class SchemaLogTest {
     node.produce(0, foreign);
     clients.add(node.connect());
     StoreConfig config = new StoreConfig(true, 3, 512 << 20);
-    SchemaLog log = new SchemaLog(clients.getLast(), config, config.ownMemory(), _ -> 0, () -> 0);
+    SchemaLog log =
+        new SchemaLog(clients.getLast(), config, config.ownMemory(), _ -> 0, () -> 0, () -> 0);
     log.maintain();
 
     node.produce(0, foreign);
