@@ -61,6 +61,10 @@ public final class Generator {
         List.of(
             SchemaReader.read(folder.resolve("CutRequest.json")),
             SchemaReader.read(folder.resolve("CutResponse.json")),
+            SchemaReader.read(folder.resolve("PointRequest.json")),
+            SchemaReader.read(folder.resolve("PointResponse.json")),
+            SchemaReader.read(folder.resolve("ShutdownRequest.json")),
+            SchemaReader.read(folder.resolve("ShutdownResponse.json")),
             SchemaReader.read(folder.resolve("RewindRequest.json"))));
   }
 

@@ -47,6 +47,7 @@ public final class PartitionLeader implements Role {
 
   private @Nullable MirrorLog mirror;
   private boolean ended;
+  private boolean isFrozen;
 
   PartitionLeader(Replica replica, ReplicaWorld world, ReplicaTerms terms) {
     this.replica = replica;
@@ -121,7 +122,7 @@ public final class PartitionLeader implements Role {
     }
     signal();
     commits.complete(log.highWatermark());
-    if (sendsToNearest) {
+    if (sendsToNearest || isFrozen) {
       // Consumers read there up to where the followers know it to be committed.
       feed.announceBounds();
     }
@@ -231,8 +232,21 @@ public final class PartitionLeader implements Role {
         : written.thenCompose(result -> whenCommitted(result, acks));
   }
 
+  /**
+   * Rejects all further appends, because the broker shuts down. Followers learn the final high
+   * watermark, which a successor below {@code min.insync.replicas} could not advance.
+   */
+  @Internal
+  public void freeze() {
+    isFrozen = true;
+    feed.announceBounds();
+  }
+
   /** Why nothing may be appended now; null if it may. */
   @Nullable RuntimeException refusal(RequiredAcks required) {
+    if (isFrozen) {
+      return new RefusedException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "this broker is shutting down");
+    }
     if (isolation.isIsolated()) {
       return LeaderIsolation.refusal();
     }

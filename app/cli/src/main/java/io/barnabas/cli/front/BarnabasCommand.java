@@ -8,6 +8,7 @@ import io.barnabas.cli.container.PodCommand;
 import io.barnabas.cli.container.ReplacePodsCommand;
 import io.barnabas.cli.demo.DemoCommand;
 import io.barnabas.cli.doctor.DoctorCommand;
+import io.barnabas.cli.metadata.BackupCommand;
 import io.barnabas.cli.metadata.MetadataCommand;
 import io.barnabas.cli.metadata.RestoreCommand;
 import io.barnabas.cli.secure.SecureCommand;
@@ -38,6 +39,7 @@ public final class BarnabasCommand implements Callable<Integer> {
   /** The command with its subcommands. */
   public static CommandLine create(Console console) {
     return new CommandLine(new BarnabasCommand())
+        .addSubcommand(new BackupCommand(console))
         .addSubcommand(ClusterCommand.create(console))
         .addSubcommand(new DemoCommand(console))
         .addSubcommand(new DoctorCommand(console))
@@ -61,6 +63,6 @@ public final class BarnabasCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     throw new UsageException(
-        "say what to do: cluster, demo, doctor, import-kafka, metadata, password, restore, secure, ship or verify");
+        "say what to do: backup, cluster, demo, doctor, import-kafka, metadata, password, restore, secure, ship or verify");
   }
 }

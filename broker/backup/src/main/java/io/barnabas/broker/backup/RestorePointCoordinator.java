@@ -30,6 +30,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class RestorePointCoordinator {
   private static final long STEP_TIMEOUT_MS = 4_000;
   private static final long SAVE_TIMEOUT_MS = 30_000;
+  private static final long CONTROLLER_TIMEOUT_MS = 1_000;
   private static final int ATTEMPTS = 3;
 
   /**
@@ -52,6 +54,8 @@ final class RestorePointCoordinator {
 
   private final CurrentImage current;
   private final Shard home;
+  private final FrozenPartitions frozen;
+  private final boolean isRequested;
   private final BiFunction<Integer, Request, CompletionStage<Response>> brokers;
 
   /** The last response of each participating broker. */
@@ -65,8 +69,16 @@ final class RestorePointCoordinator {
   private long id;
   private long timeMs;
 
+  /** Whether neither the controller nor all brokers have confirmed that the metadata is current. */
+  private boolean isUnconfirmed;
+
   RestorePointCoordinator(
-      CurrentImage current, BiFunction<Integer, Request, CompletionStage<Response>> brokers) {
+      CurrentImage current,
+      BiFunction<Integer, Request, CompletionStage<Response>> brokers,
+      FrozenPartitions frozen,
+      boolean isRequested) {
+    this.frozen = frozen;
+    this.isRequested = isRequested;
     this.current = current;
     this.brokers = brokers;
     home = current.home();
@@ -157,10 +169,36 @@ final class RestorePointCoordinator {
   private CompletionStage<ClusterImage> image() {
     long offset = members.values().stream().mapToLong(Response::imageOffset).max().orElse(0);
     return !absent.isEmpty()
-        ? current.catchUp()
+        ? catchUp()
         : ImageWait.until(
                 home, STEP_TIMEOUT_MS, () -> current.controller().image().offset() >= offset)
             .thenApply(_ -> current.controller().image());
+  }
+
+  /**
+   * The last brokers of a stopping cluster have no controller quorum. If all absent brokers are
+   * known to have stopped, a requested point uses this broker's image.
+   */
+  private CompletionStage<ClusterImage> catchUp() {
+    boolean haveStopped =
+        current.controller().image().brokers().values().stream()
+            .allMatch(it -> members.containsKey(it.id()) || frozen.hasStopped(it));
+    if (!isRequested || !haveStopped) {
+      return current.catchUp();
+    }
+    CompletionStage<Boolean> confirmed =
+        current.catchUp().thenApply(_ -> true).exceptionally(recovery(_ -> false));
+    return RestorePointParticipant.within(home, CONTROLLER_TIMEOUT_MS, confirmed, false)
+        .thenApply(
+            it -> {
+              isUnconfirmed = !it;
+              return current.controller().image();
+            });
+  }
+
+  /** Whether a transaction commit was decided but not complete at the cut. */
+  boolean hasCommits() {
+    return !commits.isEmpty();
   }
 
   /**
@@ -180,9 +218,18 @@ final class RestorePointCoordinator {
         var key = new SavedLog.Key(topic.name(), topic.id(), i);
         Outcome outcome = outcomeOf(key, topic.partitions().get(i));
         List<Long> committed = commits.getOrDefault(new TopicPartition(topic.name(), i), List.of());
+        if (!outcome.trouble().isEmpty() && before != null && frozen.isFinalIn(before, key)) {
+          outcome = new Outcome(key, -1, Optional.ofNullable(before.logs().get(key)), "");
+        }
         outcome
             .saved()
-            .map(it -> it.at(timeMs, committed))
+            .map(
+                it ->
+                    it.at(
+                        timeMs,
+                        Stream.concat(it.committed().stream(), committed.stream())
+                            .distinct()
+                            .toList()))
             .or(() -> Optional.ofNullable(before).map(it -> it.logs().get(key)))
             .ifPresent(it -> logs.put(key, it));
         if (!outcome.trouble().isEmpty()) {
@@ -193,12 +240,18 @@ final class RestorePointCoordinator {
       }
     }
     var name = new RestorePoint.Name(generation, number, timeMs, gaps.isEmpty(), true, 0);
-    return new RestorePoint(
-            name,
-            metadata,
-            logs,
-            gaps.entrySet().stream().map(it -> describe(it.getValue(), it.getKey())).toList())
-        .after(before);
+    RestorePoint point =
+        new RestorePoint(
+                name,
+                metadata,
+                logs,
+                gaps.entrySet().stream().map(it -> describe(it.getValue(), it.getKey())).toList())
+            .after(before);
+    if (isUnconfirmed && before != null && before.hasMoreThan(point)) {
+      throw ClusterRestore.refusal(
+          "no controller responds, and the previous point has records that this broker lacks");
+    }
+    return point;
   }
 
   /**
@@ -221,7 +274,7 @@ final class RestorePointCoordinator {
   }
 
   /** Lists user topics before internal topics. */
-  private static String describe(List<SavedLog.Key> keys, String cause) {
+  static String describe(List<SavedLog.Key> keys, String cause) {
     return keys.stream()
             .sorted(Comparator.comparing(it -> InternalTopics.contains(it.topic())))
             .limit(MAX_NAMED)

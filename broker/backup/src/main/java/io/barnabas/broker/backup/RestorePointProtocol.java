@@ -25,12 +25,15 @@ import java.util.regex.Pattern;
 /**
  * The inter-broker messages that create a restore point. A {@link CutRequest} or {@link
  * CutResponse} is sent as a tagged field of a WriteTxnMarkers message without markers, and
- * therefore needs ClusterAction. A {@link RewindRequest} is sent the same way, under its own tag.
+ * therefore needs ClusterAction. The backup's other messages are sent the same way, each under its
+ * own tag.
  */
 final class RestorePointProtocol {
   private static final int TAG = 10_000;
   private static final int REWIND_TAG = 10_001;
-  private static final short VERSION = 0;
+  static final int POINT_TAG = 10_002;
+  static final int SHUTDOWN_TAG = 10_003;
+  static final short VERSION = 0;
   private static final int MAX_TEXT_CHARS = 2_000;
 
   /**
@@ -230,13 +233,13 @@ final class RestorePointProtocol {
     return SUPPLEMENTARY.matcher(shortened(text)).replaceAll("?");
   }
 
-  private static List<RawTaggedField> field(int tag, Message message) {
+  static List<RawTaggedField> field(int tag, Message message) {
     MessageWriter out = new MessageWriter();
     message.write(out, VERSION);
     return List.of(new RawTaggedField(tag, out.toOutbound().bytes()));
   }
 
-  private static <T> Optional<T> find(
+  static <T> Optional<T> find(
       List<RawTaggedField> fields, int tag, Function<ByteBuffer, T> reader) {
     try {
       return fields.stream()

@@ -1,6 +1,7 @@
 package io.barnabas.broker.remote;
 
 import io.barnabas.broker.backup.Backup;
+import io.barnabas.broker.backup.PointRequests;
 import io.barnabas.broker.backup.RefillRewinds;
 import io.barnabas.broker.handler.DescribeLogDirsHandler;
 import io.barnabas.broker.request.ApiHandler;
@@ -9,6 +10,7 @@ import io.barnabas.broker.request.RequestHook;
 import io.barnabas.console.figures.BackupStatus;
 import io.barnabas.console.figures.RemoteStatus;
 import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.backup.PointRequest;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.message.WriteTxnMarkersRequest;
@@ -27,6 +29,11 @@ record RemoteRequests(
 
   private void serveBroker(
       Call<WriteTxnMarkersRequest> call, ApiHandler<WriteTxnMarkersRequest> next) {
+    Optional<PointRequest> point = PointRequests.askedIn(call.request());
+    if (point.isPresent()) {
+      call.answer(backup.requests().serve(call, point.get()));
+      return;
+    }
     Optional.of(call.request())
         .filter(it -> it.markers().isEmpty() && call.rights().allowOnCluster())
         .flatMap(it -> backup.serve(call.shard(), it).or(() -> rewinds.serve(call.shard(), it)))

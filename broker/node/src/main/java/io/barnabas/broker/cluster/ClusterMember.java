@@ -361,7 +361,7 @@ public final class ClusterMember {
 
   /** Hands over what this broker leads, before it closes; completes when others lead it. */
   public CompletionStage<Void> leave() {
-    return heartbeats.leave().whenComplete((_, _) -> features.stop());
+    return features.leave(heartbeats::leave);
   }
 
   /**

@@ -14,6 +14,7 @@ import io.barnabas.metadata.image.TopicImage;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * An optional part of a node, in a module of its own. The node calls it on the home shard, in the
@@ -81,6 +82,15 @@ public interface NodeFeature extends ProduceRule {
   /** May be called from any thread. */
   default FeatureMetrics metrics() {
     return FeatureMetrics.NONE;
+  }
+
+  /**
+   * Surrounds the hand-over of leaderships in a clean shutdown, while the broker still serves
+   * requests. Must call {@code handOver} once, and complete within a bounded time. Called only
+   * after {@link #start}.
+   */
+  default CompletionStage<Void> leave(Supplier<CompletionStage<Void>> handOver) {
+    return handOver.get();
   }
 
   /**

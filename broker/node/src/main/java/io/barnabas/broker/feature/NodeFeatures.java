@@ -23,6 +23,7 @@ import java.util.ServiceLoader;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The features of one node. Calls them in the order that {@link NodeFeature} promises. */
@@ -122,6 +123,16 @@ public final class NodeFeatures implements ProduceRule {
   /** May be called from any thread. */
   public List<FeatureMetrics> metrics() {
     return all.stream().map(NodeFeature::metrics).toList();
+  }
+
+  /** Hands the leaderships over, and then stops the features. */
+  public CompletionStage<Void> leave(Supplier<CompletionStage<Void>> handOver) {
+    Supplier<CompletionStage<Void>> outer = handOver;
+    for (NodeFeature feature : started) {
+      Supplier<CompletionStage<Void>> inner = outer;
+      outer = () -> feature.leave(inner);
+    }
+    return outer.get().whenComplete((_, _) -> stop());
   }
 
   /** Idempotent. */

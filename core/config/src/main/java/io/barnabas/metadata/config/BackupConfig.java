@@ -59,6 +59,11 @@ public final class BackupConfig {
     return maxLagMs() * 2 / 5;
   }
 
+  /** The longest that a clean shutdown waits for its restore point; 0 if it takes none. */
+  public long shutdownTimeoutMs() {
+    return values.intOf("remote.backup.shutdown.timeout.ms");
+  }
+
   /** How far back a restore can go. */
   public long windowMs() {
     return values.longOf("remote.backup.retention.ms");

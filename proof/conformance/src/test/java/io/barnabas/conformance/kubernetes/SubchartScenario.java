@@ -1,7 +1,6 @@
 package io.barnabas.conformance.kubernetes;
 
 import static io.barnabas.conformance.kubernetes.HelmRelease.DOMAIN;
-import static io.barnabas.conformance.kubernetes.HelmRelease.await;
 import static io.barnabas.conformance.kubernetes.HelmRelease.awaitLog;
 import static io.barnabas.conformance.kubernetes.HelmRelease.offer;
 import static io.barnabas.conformance.kubernetes.HelmRelease.type;
@@ -10,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.conformance.store.S3Server;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 
 /**
  * Installs the packaged chart as a subchart of a parent whose pod needs a topic. The pods of the
@@ -63,9 +61,7 @@ final class SubchartScenario {
           .contains("pull");
       assertThat(type(KCAT + "-q -G till -X auto.offset.reset=earliest -c 2 orders"))
           .isEqualTo("1\n2");
-      Instant read = Instant.now();
       maintain();
-      await("a point has the group's offset", () -> newestPoint().isAfter(read));
       restore();
     }
   }
@@ -81,18 +77,18 @@ final class SubchartScenario {
     type(UPGRADE + WAIT);
   }
 
-  private static Instant newestPoint() {
-    return exec(0, "barnabas restore -c /run/barnabas/server.properties --list || :")
-        .lines()
-        .filter(it -> it.contains(" complete "))
-        .map(it -> Instant.parse(it.split(" ", 2)[0]))
-        .reduce(Instant.MIN, (_, later) -> later);
-  }
-
   private static void restore() throws Exception {
     type(UPGRADE + " --set barnabas.restore.id=first" + WAIT, 1);
     awaitLog("shop-barnabas-before", "A restore needs a new install");
 
+    assertThat(
+            exec(
+                0,
+                "barnabas backup --bootstrap-server shop-barnabas"
+                    + DOMAIN
+                    + ":9092 --command-config /run/barnabas/client.properties"))
+        .contains("is complete");
+    type("echo 5 | " + KCAT + "-P -t payments"); // left to the shutdown
     type(UNINSTALL + "; kubectl delete pvc --all; mv s3.port away; " + INSTALL + " --no-hooks");
     awaitLog("shop-barnabas-0", "can't be checked for a backup");
     type("mv away s3.port");
@@ -100,6 +96,7 @@ final class SubchartScenario {
     type(UNINSTALL + "; " + INSTALL + " --set barnabas.restore.id=first" + WAIT);
     assertThat(type(KCAT + "-C -q -e -t orders")).isEqualTo("1\n2\n3");
     assertThat(type(KCAT + "-q -G till -c 1 orders")).isEqualTo("3");
+    assertThat(type(KCAT + "-C -q -e -t payments")).isEqualTo("4\n5");
 
     type(UPGRADE + " --set barnabas.restore.id=first,barnabas.restore.without={orders}", 1);
     type(UPGRADE + WAIT + "; helm rollback shop 1" + WAIT);

@@ -1,5 +1,6 @@
 package io.barnabas.simulator.cluster;
 
+import io.barnabas.broker.backup.RestorePoint;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.simulated.SeededRandomness;
@@ -181,6 +182,16 @@ final class Bucket {
     } else if (tiering.has(Option.COLD_START) && !tiering.has(Option.STORE_FAULTS)) {
       // Skipped with store faults or backup, whose extra requests would distort the count.
       requireCheapRead(patience);
+    }
+  }
+
+  /** With backup, a clean shutdown of all brokers must write a complete restore point. */
+  void requirePointDuring(Runnable shutdown) {
+    Optional<RestorePoint.Name> before = points.newestComplete().map(PointContent::name);
+    shutdown.run();
+    if (tiering.has(Option.BACKUP)
+        && points.newestComplete().map(PointContent::name).equals(before)) {
+      throw new Violation("The shutdown has written no complete restore point");
     }
   }
 

@@ -343,7 +343,8 @@ public final class Site {
         () -> cluster.nodes().stream().noneMatch(ClusterNode::isPaused), () -> "A pause lasts");
     patience.poll(quorum::seesAllVote, () -> "A controller has lost its vote");
     awaitRest();
-    cluster.stopBrokers(patience);
+    Runnable stop = () -> cluster.stopBrokers(patience);
+    bucket.ifPresentOrElse(it -> it.requirePointDuring(stop), stop);
     hardships.requireGoodReplicasUnharmed();
   }
 
