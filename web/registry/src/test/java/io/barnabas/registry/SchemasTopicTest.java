@@ -316,7 +316,6 @@ class SchemasTopicTest {
     node.produce(0, key("a", 1), value("a", 1, 90_000_000, "int", ""));
     AtomicInteger gaps = new AtomicInteger(1_000);
     RegistryCalls api = node.serve(WRITES_EXISTING, () -> 0, gaps::get);
-    assertThat(api.register("twin", "'int'").id()).isEqualTo(90_000_000);
     assertThat(api.register("b", avro("B")).id()).isEqualTo(90_001_001);
     assertThat(api.register(":.lost:b", avro("B")).id()).isEqualTo(1_001);
 
@@ -324,6 +323,7 @@ class SchemasTopicTest {
     assertThat(restarted.register("c", avro("C")).id()).isEqualTo(90_001_002);
     assertThat(restarted.register(":.lost:c", avro("C")).id()).isEqualTo(1_002);
     gaps.addAndGet(500);
+    assertThat(api.register("twin", avro("B")).id()).isEqualTo(90_001_001);
     assertThat(api.register("d", avro("D")).id()).isEqualTo(90_001_503);
   }
 

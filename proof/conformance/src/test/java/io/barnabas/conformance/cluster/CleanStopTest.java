@@ -65,7 +65,7 @@ class CleanStopTest {
 
   @Tag("long")
   @ParameterizedTest
-  @CsvSource({"true,1", "false,1", "false,2"})
+  @CsvSource({"false,2", "false,1", "true,1"})
   void otherShutdownsOfAClusterLoseNothing(boolean isAtOnce, int minIsr) throws Exception {
     stopAndRestore(isAtOnce, minIsr);
   }
