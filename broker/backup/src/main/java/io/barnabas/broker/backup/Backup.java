@@ -13,6 +13,7 @@ import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.config.BackupConfig;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -22,6 +23,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.observability.metrics.MetricType;
 import io.barnabas.observability.metrics.MetricWriter;
+import io.barnabas.protocol.backup.PointResponse;
 import io.barnabas.protocol.message.WriteTxnMarkersRequest;
 import io.barnabas.protocol.message.WriteTxnMarkersResponse;
 import io.barnabas.replication.backup.SavedBatches;
@@ -29,6 +31,7 @@ import io.barnabas.replication.backup.SavedLog;
 import io.barnabas.replication.remote.ShardStore;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -67,6 +70,9 @@ public final class Backup {
   private final PointClock clock;
   private final BackupLag lag;
   private final RestorePointExpiry history;
+  private final PointRequests requests;
+  private final FrozenPartitions frozen;
+  private final ShutdownBackup shutdown;
   private final Tasks tasks;
   private final long intervalMs;
 
@@ -78,6 +84,10 @@ public final class Backup {
   private CompletableFuture<?> expiry = CompletableFuture.completedFuture(null);
   private long nextExpiryMs = Long.MIN_VALUE;
   private long nextPointMs = Long.MIN_VALUE;
+
+  /** Even requested points leave a pause, in which held transaction commits finish. */
+  private long earliestPointMs = Long.MIN_VALUE;
+
   private long scannedGeneration;
   private int partialPoints;
   private boolean hasListed;
@@ -104,6 +114,9 @@ public final class Backup {
     clock = new PointClock(current.store());
     lag = new BackupLag(home.clock());
     history = new RestorePointExpiry(current, config, deleted);
+    requests = new PointRequests(current, this::send);
+    frozen = new FrozenPartitions(current, partitions);
+    shutdown = new ShutdownBackup(broker, current, this::send, requests, frozen);
     intervalMs = config.checkIntervalMs(broker.remoteLog().taskIntervalMs());
   }
 
@@ -151,10 +164,24 @@ public final class Backup {
                     .topics()
                     .deleted()
                     .forEach(it -> deleted.onDeleted(SavedTopic.of(before, it))));
-    tasks
-        .loop("backup", Backoff.fixed(intervalMs), this::run)
-        .mayTake(2 * config.maxLagMs() + 600_000)
-        .runNow();
+    current.controller().addListener((_, after, _) -> frozen.onImage(after));
+    Task task =
+        tasks
+            .loop("backup", Backoff.fixed(intervalMs), this::run)
+            .mayTake(2 * config.maxLagMs() + 600_000);
+    if (config.isEnabled()) {
+      requests.start(task);
+    }
+    task.runNow();
+  }
+
+  public PointRequests requests() {
+    return requests;
+  }
+
+  /** Hands the leaderships over, and saves the partitions that no other broker will save. */
+  public CompletionStage<Void> leave(Supplier<CompletionStage<Void>> handOver) {
+    return config.isEnabled() ? shutdown.leave(handOver) : handOver.get();
   }
 
   public void close() {
@@ -162,8 +189,8 @@ public final class Backup {
   }
 
   /**
-   * Handles a restore point step, or returns empty for any other request. May be called from any
-   * shard.
+   * Handles a step of a restore point or of a shutdown, or returns empty for any other request. May
+   * be called from any shard.
    */
   public Optional<CompletionStage<WriteTxnMarkersResponse>> serve(
       Shard asker, WriteTxnMarkersRequest request) {
@@ -171,7 +198,8 @@ public final class Backup {
         .map(
             it ->
                 Stages.ask(asker, home, () -> take(it))
-                    .thenApply(RestorePointProtocol.Response::encode));
+                    .thenApply(RestorePointProtocol.Response::encode))
+        .or(() -> shutdown.serve(asker, request));
   }
 
   private CompletionStage<RestorePointProtocol.Response> take(
@@ -187,11 +215,14 @@ public final class Backup {
 
   private CompletionStage<RestorePointProtocol.Response> ask(
       int broker, RestorePointProtocol.Request request) {
-    return broker == current.nodeId() || others == null
+    return broker == current.nodeId()
         ? take(request)
-        : others
-            .ask(home, broker, request.encode(), WriteTxnMarkersResponse.class)
-            .thenApply(RestorePointProtocol.Response::in);
+        : send(broker, request.encode()).thenApply(RestorePointProtocol.Response::in);
+  }
+
+  private CompletionStage<WriteTxnMarkersResponse> send(
+      int broker, WriteTxnMarkersRequest request) {
+    return Objects.requireNonNull(others).ask(home, broker, request, WriteTxnMarkersResponse.class);
   }
 
   /** Finds the partition's newest backup in the bucket. May be called from any shard. */
@@ -239,9 +270,10 @@ public final class Backup {
     ClusterImage image = current.controller().image();
     List<Integer> members = members(image);
     boolean isInCharge =
-        members.isEmpty()
-            ? generation() > 0 && image.isFirstInService(current.nodeId())
-            : members.getFirst() == current.nodeId();
+        requests.areWaiting()
+            || (members.isEmpty()
+                ? generation() > 0 && image.isFirstInService(current.nodeId())
+                : members.getFirst() == current.nodeId());
     if (!isInCharge || scannedGeneration != generation()) {
       scannedGeneration = generation();
       deleted.invalidate();
@@ -261,7 +293,7 @@ public final class Backup {
         .thenApply(
             _ ->
                 isInCharge && config.isEnabled()
-                    ? Math.clamp(nextPointMs - nowMs(), 0, intervalMs)
+                    ? Math.clamp(dueMs() - nowMs(), 0, intervalMs)
                     : intervalMs);
   }
 
@@ -292,21 +324,39 @@ public final class Backup {
             .formatted(differing, current.nodeId());
   }
 
+  private long dueMs() {
+    return requests.areWaiting() ? earliestPointMs : nextPointMs;
+  }
+
   private CompletionStage<Void> work() {
     if (!config.isEnabled()) {
       inBackground(
           "Removing deleted topics", () -> deleted.purge(_ -> !current.bucket().keepsHistory()));
     }
-    if (!config.isEnabled() || nowMs() < nextPointMs) {
+    if (!config.isEnabled() || nowMs() < dueMs()) {
       return Stages.done();
     }
     long startMs = nowMs();
-    RestorePointCoordinator cut = new RestorePointCoordinator(current, this::ask);
-    return noted(POINT, () -> makePoint(cut).thenAccept(this::onPoint))
+    var cut = new RestorePointCoordinator(current, this::ask, frozen, requests.areWaiting());
+    var result = new PointResponse();
+    requests.onBegin();
+    return noted(
+            POINT,
+            () ->
+                makePoint(cut)
+                    .thenAccept(
+                        it -> {
+                          result.id(it.name().id()).timeMs(it.name().timeMs());
+                          onPoint(it);
+                        }))
         .thenRun(
             () -> {
               String trouble = troubles.getOrDefault(POINT, "");
               cut.end(lag.completeMs(), trouble);
+              requests.onEnd(
+                  result
+                      .hasCommits(cut.hasCommits())
+                      .trouble(RestorePointProtocol.shortened(trouble)));
               differing = cut.differingFrom(config.digest());
               // Retry soon after a partial restore point: causes such as an election or a broker
               // start are brief.
@@ -315,7 +365,8 @@ public final class Backup {
                   Math.min(
                       config.pointIntervalMs(),
                       partialPoints == 0 ? Long.MAX_VALUE : 500L << partialPoints);
-              nextPointMs = Math.max(startMs + pauseMs, nowMs() + CommitHold.MAX_MS);
+              earliestPointMs = nowMs() + CommitHold.MAX_MS;
+              nextPointMs = Math.max(startMs + pauseMs, earliestPointMs);
             });
   }
 

@@ -224,6 +224,11 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   }
 
   @Override
+  public CompletionStage<Void> leave(Supplier<CompletionStage<Void>> handOver) {
+    return backup.leave(handOver);
+  }
+
+  @Override
   public void close() {
     backup.close();
     pressure.close();
