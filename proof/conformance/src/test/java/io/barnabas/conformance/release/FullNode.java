@@ -123,9 +123,10 @@ final class FullNode implements AutoCloseable {
   void use(String mirrorSource) throws Exception {
     String servers = process.broker().bootstrapServers();
     String link =
-        "../../bin/kafka-cluster-mirrors.sh --bootstrap-server %s --create --mirror other --config bootstrap.servers=%s"
+        "--bootstrap-server %s --create --mirror other --config bootstrap.servers=%s"
             .formatted(servers, mirrorSource);
-    Command created = Command.run("", List.of(link.split(" ")));
+    Command created =
+        Tools.ofBarnabas("io.barnabas.cli.mirrors.ClusterMirrorsCommand", List.of(link.split(" ")));
     assertThat(created.exitCode()).as("%s", created).isZero();
     Map<String, Object> client = Map.of("bootstrap.servers", servers);
     try (Admin admin = Admin.create(client);

@@ -23,9 +23,12 @@ public record PreviousRelease(Path home) implements Make {
   /** 0.3.0, the first release with a bucket and mirror links. */
   private static final String FIRST_WITH_A_BUCKET = "cde3cb18";
 
+  /** 0.4.0. */
+  private static final String FIRST_WITH_RESTORE_POINTS = "b3c6d5f2";
+
   /** The commits of the releases from which tests upgrade a running cluster. */
   public static List<String> ofRollingUpgrades() throws IOException {
-    return List.of(FIRST_WITH_A_BUCKET, commit());
+    return List.of(FIRST_WITH_A_BUCKET, FIRST_WITH_RESTORE_POINTS, commit());
   }
 
   /** Returns the latest release's short commit hash, as used in the names of its archived files. */
