@@ -144,6 +144,12 @@ class ReleasedBackupFormatsTest {
     assertThat(RestorePoint.Name.of(key, 0)).contains(name);
   }
 
+  /** Operators have noted the ids that 0.5.0 lists, for {@code restore --at}. */
+  @Test
+  void theIdOfAPoint() {
+    assertThat(new RestorePoint.Name(1, 2, 3, true, false, 0).id()).isEqualTo("1-2-5951");
+  }
+
   @Test
   void theMetadataOfARestorePoint() {
     String key = "metadata/00000000000000000001-00000000000000000004-fffffffffffffffb";

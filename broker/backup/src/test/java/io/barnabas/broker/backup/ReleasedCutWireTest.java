@@ -8,6 +8,7 @@ import io.barnabas.broker.backup.RestorePointProtocol.Request;
 import io.barnabas.broker.backup.RestorePointProtocol.Response;
 import io.barnabas.broker.backup.RestorePointProtocol.Step;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.protocol.backup.RewindRequest;
 import io.barnabas.protocol.message.WriteTxnMarkersRequest;
 import io.barnabas.protocol.message.WriteTxnMarkersResponse;
 import io.barnabas.protocol.primitive.RawTaggedField;
@@ -25,8 +26,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Pins the restore point messages of 0.4.0. The bytes must never change. No two fields have the
- * same value, so that swapped fields are detected.
+ * Pins the restore point messages of 0.4.0 and 0.5.0. The bytes must never change. No two fields
+ * have the same value, so that swapped fields are detected.
  */
 class ReleasedCutWireTest {
   private static final Map<Step, String> STEPS =
@@ -89,6 +90,21 @@ class ReleasedCutWireTest {
     assertSentAs(new Response("", false, 1, 2, List.of(), List.of()), UNFINISHED_BYTES);
   }
 
+  @Test
+  void aRewind() {
+    var end =
+        new RewindRequest.RefilledEnd()
+            .topicId(new Uuid(3, 4))
+            .partition(5)
+            .leaderEpoch(6)
+            .endOffset(7);
+    var rewind = new RewindRequest().coordinators(2).ends(List.of(end));
+    String hex = "00000002000000010000000000000003000000000000000400000005000000060000000000000007";
+    var sent = new WriteTxnMarkersRequest().unknownTaggedFields(field(10_001, hex));
+    assertThat(RestorePointProtocol.encode(rewind)).isEqualTo(sent);
+    assertThat(RestorePointProtocol.rewindIn(sent)).contains(rewind);
+  }
+
   private static void assertSentAs(Response response, String hex) {
     assertThat(response.encode()).isEqualTo(response(hex));
     assertThat(Response.in(response(hex))).isEqualTo(response);
@@ -124,15 +140,15 @@ class ReleasedCutWireTest {
   }
 
   private static WriteTxnMarkersRequest request(String hex) {
-    return new WriteTxnMarkersRequest().unknownTaggedFields(field(hex));
+    return new WriteTxnMarkersRequest().unknownTaggedFields(field(10_000, hex));
   }
 
   private static WriteTxnMarkersResponse response(String hex) {
-    return new WriteTxnMarkersResponse().unknownTaggedFields(field(hex));
+    return new WriteTxnMarkersResponse().unknownTaggedFields(field(10_000, hex));
   }
 
-  private static List<RawTaggedField> field(String hex) {
+  private static List<RawTaggedField> field(int tag, String hex) {
     byte[] bytes = HexFormat.of().parseHex(hex.replaceAll("\\s", ""));
-    return List.of(new RawTaggedField(10_000, ByteBuffer.wrap(bytes)));
+    return List.of(new RawTaggedField(tag, ByteBuffer.wrap(bytes)));
   }
 }

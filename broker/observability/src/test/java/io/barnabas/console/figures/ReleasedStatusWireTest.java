@@ -3,8 +3,12 @@ package io.barnabas.console.figures;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.console.topics.FailingClient;
+import io.barnabas.console.topics.ScheduleStatus;
 import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
+import io.barnabas.protocol.message.DescribeProducersRequest;
+import io.barnabas.protocol.message.DescribeProducersResponse;
 import io.barnabas.protocol.primitive.RawTaggedField;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -13,8 +17,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tagged fields in which the nodes of 0.4.0 report to other nodes, consoles and tools. These
- * bytes never change.
+ * The tagged fields in which the nodes of 0.4.0 and 0.5.0 report to other nodes, consoles and
+ * tools. These bytes never change.
  */
 class ReleasedStatusWireTest {
   @Test
@@ -83,6 +87,60 @@ class ReleasedStatusWireTest {
     assertThat(ShareDeliveries.TAG).isEqualTo(10_000);
     assertThat(deliveries.toBytes()).isEqualTo(response);
     assertThat(ShareDeliveries.of(response)).contains(deliveries);
+  }
+
+  @Test
+  void theStateOfARecordInAShareGroup() {
+    assertThat(ShareRecord.TAG).isEqualTo(10_001);
+    for (String state :
+        List.of(
+            "AVAILABLE",
+            "ACQUIRED",
+            "ACKNOWLEDGED",
+            "ARCHIVING",
+            "ARCHIVED",
+            "FINISHED",
+            "UNKNOWN")) {
+      var record = new ShareRecord(ShareRecord.State.valueOf(state), 1);
+      ByteBuffer response = bytes("00000001" + HexFormat.of().formatHex(state.getBytes(UTF_8)));
+      assertThat(record.toBytes()).isEqualTo(response);
+      assertThat(ShareRecord.of(response)).isEqualTo(record);
+    }
+  }
+
+  @Test
+  void thePendingRecordsOfAScheduleTopic() {
+    var query = new ScheduleStatus.Query(1, 2, 3);
+    var request =
+        List.of(new RawTaggedField(10_001, bytes("0000000000000001000000020000000000000003")));
+    assertThat(query.toTags()).isEqualTo(request);
+    assertThat(ScheduleStatus.Query.in(request)).contains(query);
+
+    var status = new ScheduleStatus(2, 3, true, "é", List.of(new ScheduleStatus.Entry(4, 5)));
+    String hex = "00000000000000020000000000000003010000000100000000000000040000000000000005c3a9";
+    var response = List.of(new RawTaggedField(10_001, bytes(hex)));
+    assertThat(status.toTags()).isEqualTo(response);
+    assertThat(ScheduleStatus.in(response)).contains(status);
+  }
+
+  @Test
+  void theClientsThatFailSchemaValidation() {
+    var request =
+        new DescribeProducersRequest()
+            .topics(List.of(new DescribeProducersRequest.TopicRequest().name("t")))
+            .unknownTaggedFields(List.of(text(10_000, "")));
+    assertThat(FailingClient.request("t")).isEqualTo(request);
+    assertThat(FailingClient.areAskedIn(request)).isTrue();
+
+    var clients =
+        List.of(
+            new FailingClient("User:a", "b c", "d", 1, 2, "é\n"),
+            new FailingClient("e", "", "f", 3, 4, ""));
+    var response =
+        new DescribeProducersResponse()
+            .unknownTaggedFields(List.of(text(10_000, "User%3Aa b+c d 1 2 %C3%A9%0A\ne  f 3 4 ")));
+    assertThat(FailingClient.response(clients)).isEqualTo(response);
+    assertThat(FailingClient.in(response)).isEqualTo(clients);
   }
 
   private static RawTaggedField text(int tag, String text) {

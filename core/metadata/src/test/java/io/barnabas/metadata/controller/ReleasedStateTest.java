@@ -8,6 +8,7 @@ import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.RetentionHold;
+import io.barnabas.metadata.mirror.MirrorPlaceholder;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.metadata.TopicRecord;
@@ -22,8 +23,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Pins the cluster state entries that 0.4.0 added, and the tagged fields that its brokers send to a
- * controller. These must never change.
+ * Pins the cluster state entries that 0.4.0 and 0.5.0 added, and the tagged fields that their
+ * brokers send to a controller. These must never change.
  */
 class ReleasedStateTest {
   @Test
@@ -79,6 +80,16 @@ class ReleasedStateTest {
   @Test
   void theConditionOfADirectoryAssignment() {
     assertThat(ReplicaDirectories.ifSpare()).isEqualTo(field(10_000, ""));
+  }
+
+  @Test
+  void thePlaceholderOfAMirrorTopic() {
+    var topic = new CreatableTopic();
+    MirrorPlaceholder.mark(topic, "east");
+    assertThat(topic.unknownTaggedFields()).containsExactly(field(10_020, "65617374"));
+
+    ClusterImage image = imageOfTopicWith(Map.of("barnabas.state.mirror.placeholder", "east"));
+    assertThat(MirrorPlaceholder.isFor("east", image, "t")).isTrue();
   }
 
   private static ClusterImage imageOfTopicWith(Map<String, String> entries) {

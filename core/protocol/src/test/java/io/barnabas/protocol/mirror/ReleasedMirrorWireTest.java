@@ -34,8 +34,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Pins the wire format of the mirror tool and brokers of 0.3.0 and 0.4.0. Later releases talk to
- * both, so these bytes must never change. All fields have distinct values, to detect swapped
+ * Pins the wire format of the mirror tool and brokers of 0.3.0 to 0.5.0. Later releases talk to all
+ * of them, so these bytes must never change. All fields have distinct values, to detect swapped
  * fields.
  */
 class ReleasedMirrorWireTest {
@@ -103,9 +103,16 @@ class ReleasedMirrorWireTest {
 
   private static final Map<String, MirrorQuestion> QUESTIONS =
       Map.of(
-          "Compare", new MirrorQuestion.Compare(List.of("a"), List.of("b"), true),
-          "CompareRecords", new MirrorQuestion.CompareRecords(SPANS, true),
-          "ReadOffsets", new MirrorQuestion.ReadOffsets(1));
+          "Compare",
+          new MirrorQuestion.Compare(List.of("a"), List.of("b"), true),
+          "CompareRecords",
+          new MirrorQuestion.CompareRecords(SPANS, true),
+          "ReadOffsets",
+          new MirrorQuestion.ReadOffsets(1),
+          "FindReads",
+          new MirrorQuestion.FindReads("a", SPANS),
+          "FindShareStart",
+          new MirrorQuestion.FindShareStart("a", new Uuid(1, 2), 3));
 
   private static final List<MirrorAnswer.Offset> OFFSETS =
       Stream.of(Origin.LINK, Origin.EARLIER, Origin.CONSUMER, Origin.JUMP)
@@ -118,7 +125,11 @@ class ReleasedMirrorWireTest {
           "Records",
           new MirrorAnswer.Records(SPANS, List.of(new OffsetSpan("a", 1, 2, 3)), 4, 5),
           "Offsets",
-          new MirrorAnswer.Offsets(List.of(new MirrorAnswer.Group("a", true, false, OFFSETS))));
+          new MirrorAnswer.Offsets(List.of(new MirrorAnswer.Group("a", true, false, OFFSETS))),
+          "Reads",
+          new MirrorAnswer.Reads(SPANS),
+          "ShareStart",
+          new MirrorAnswer.ShareStart(1));
 
   private final Properties released = new Properties();
 
@@ -134,7 +145,8 @@ class ReleasedMirrorWireTest {
 
   @BeforeEach
   void load() throws IOException {
-    for (String file : List.of("/mirror-wire-0.3.0.txt", "/mirror-wire-0.4.0.txt")) {
+    for (String file :
+        List.of("/mirror-wire-0.3.0.txt", "/mirror-wire-0.4.0.txt", "/mirror-wire-0.5.0.txt")) {
       try (Reader in = new InputStreamReader(getClass().getResourceAsStream(file), UTF_8)) {
         released.load(in);
       }
@@ -263,6 +275,14 @@ class ReleasedMirrorWireTest {
     assertThat(topic.unknownTaggedFields())
         .containsExactly(tagged("0000001900000001610000001000000000000000010000000000000002"));
     assertThat(MirrorOrigin.in(topic)).contains(origin);
+  }
+
+  /** 0.5.0 recognizes stranded records by these words. */
+  @Test
+  void theTextOfStrandedRecords() {
+    String text = "partition s-13: the offsets 14 to 14 are stranded at the source";
+    assertThat(Difference.stranded(SPANS.getFirst()).text()).startsWith(text);
+    assertThat(new Difference(Severity.LASTING, "s", text).isStranded()).isTrue();
   }
 
   private static RawTaggedField tagged(String hex) {
