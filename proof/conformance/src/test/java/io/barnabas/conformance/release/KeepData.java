@@ -1,6 +1,7 @@
 package io.barnabas.conformance.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Make;
@@ -59,6 +60,9 @@ class KeepData {
   @ParameterizedTest
   @EnumSource
   void keep(Mode mode, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
+    String name = System.getProperty("keep.name") + "-" + mode.name().toLowerCase(Locale.ROOT);
+    Path archive = Files.createDirectories(KeptCluster.ARCHIVES).resolve(name + ".tgz");
+    assumeFalse(Files.exists(archive), archive + " is already recorded");
     Make release = new PreviousRelease(Path.of(System.getProperty("keep.home")));
     Files.createDirectories(folder.resolve(KeptBucket.FOLDER));
     try (KeptSource source = new KeptSource(folder);
@@ -75,6 +79,10 @@ class KeepData {
         new KeptShareGroup(cluster).write();
       }
       new KeptLargeBatches(cluster).write();
+      KeptCleanedLog cleaned = new KeptCleanedLog(cluster);
+      cleaned.write();
+      new KeptSchedule(cluster).write();
+      cleaned.clean(folder);
       KeptBucket bucket = new KeptBucket(cluster, folder);
       bucket.write();
       new KeptPoints(cluster, folder).write();
@@ -96,7 +104,7 @@ class KeepData {
         cluster.shutDownCleanly();
       }
     }
-    pack(folder, System.getProperty("keep.name") + "-" + mode.name().toLowerCase(Locale.ROOT));
+    pack(folder, archive);
   }
 
   private static void writeMetadata(KeptCluster cluster) throws Exception {
@@ -136,8 +144,7 @@ class KeepData {
   }
 
   /** Excludes the disk reserve, which is megabytes of random data that a broker recreates. */
-  private static void pack(Path folder, String name) throws IOException {
-    Path archive = Files.createDirectories(KeptCluster.ARCHIVES).resolve(name + ".tgz");
+  private static void pack(Path folder, Path archive) throws IOException {
     String tar =
         "cd \"$0\"; tar -czf \"$1\" --sparse --owner=0 --group=0 --exclude=disk-reserve"
             + " first-sample earlier-point links.json bucket"

@@ -32,6 +32,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -46,6 +48,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -307,10 +310,14 @@ final class KeptCluster implements AutoCloseable {
   void createTopic(String name, Map<String, String> more) throws Exception {
     Map<String, String> configs = new HashMap<>(more);
     configs.put("retention.ms", "-1");
-    try (Admin admin = admin()) {
-      var topic = new NewTopic(name, 1, mode.nodes).configs(configs);
-      admin.createTopics(List.of(topic)).all().get();
-    }
+    var topic = new NewTopic(name, 1, mode.nodes).configs(configs);
+    ask(admin -> admin.createTopics(List.of(topic)).all());
+  }
+
+  void setConfig(String topic, String name, String value) {
+    var set = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
+    var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    ask(admin -> admin.incrementalAlterConfigs(Map.of(resource, List.of(set))).all());
   }
 
   /** Creates the SCRAM user that is part of the archived data. */
@@ -431,7 +438,7 @@ final class KeptCluster implements AutoCloseable {
         .collect(joining("\n"));
   }
 
-  private String askConsole(int id, String path) {
+  String askConsole(int id, String path) {
     URI console = URI.create("http://" + address(id, Port.CONSOLE));
     String login = "{\"user\":\"%s\",\"password\":\"%s\"}".formatted(USER, PASSWORD);
     try (HttpClient http = HttpClient.newHttpClient()) {

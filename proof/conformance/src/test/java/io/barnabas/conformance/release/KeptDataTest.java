@@ -151,6 +151,7 @@ class KeptDataTest {
             .contains("at the restore point", "tiered-0: start offset 2")
             .doesNotContain("Gap");
       }
+      checkWithKcat(cluster);
     }
   }
 
@@ -166,6 +167,7 @@ class KeptDataTest {
       cluster.useToolsOf(previous);
       startSource(cluster);
       writeOnAndCheck(cluster, archive, 1);
+      checkWithKcat(cluster);
       cluster.rollTo(previous);
       writeOnAndCheck(cluster, archive, 2);
     }
@@ -230,9 +232,7 @@ class KeptDataTest {
       }
       new KeptLargeBatches(cluster).writeOnAndCheck(1);
       new KeptBucket(cluster, folder, writtenIn).writeOnAndCheck(1);
-      if (KeptPoints.areIn(folder)) {
-        new KeptPoints(cluster, folder).writeOnAndCheck(1);
-      }
+      writeOnAndCheckLaterTopics(cluster, 1);
       KeptLinks links = new KeptLinks(cluster, source, folder, writtenIn);
       links.checkStates();
       source.start(Make.barnabas());
@@ -240,6 +240,26 @@ class KeptDataTest {
       try (Admin admin = cluster.admin()) {
         assertMetadata(admin);
       }
+      checkWithKcat(cluster);
+    }
+  }
+
+  private void checkWithKcat(KeptCluster cluster) throws IOException {
+    if (KeptCleanedLog.isIn(folder)) {
+      new KeptCleanedLog(cluster).checkWithKcat();
+    }
+  }
+
+  /** Checks the topics that only the archives of later releases have. */
+  private void writeOnAndCheckLaterTopics(KeptCluster cluster, int round) throws Exception {
+    if (KeptPoints.areIn(folder)) {
+      new KeptPoints(cluster, folder).writeOnAndCheck(round);
+    }
+    if (KeptSchedule.isIn(folder)) {
+      new KeptSchedule(cluster).writeOnAndCheck(round);
+    }
+    if (KeptCleanedLog.isIn(folder)) {
+      new KeptCleanedLog(cluster).writeOnAndCheck(round);
     }
   }
 
@@ -307,9 +327,7 @@ class KeptDataTest {
         new KeptDrain(cluster).check();
       }
     }
-    if (KeptPoints.areIn(folder)) {
-      new KeptPoints(cluster, folder).writeOnAndCheck(round);
-    }
+    writeOnAndCheckLaterTopics(cluster, round);
     writeOnAndCheckTransactions(cluster, round);
     assertThat(cluster.lagHistory(GROUP)).contains(Long.toString(firstSample));
     try (Admin admin = cluster.admin()) {

@@ -13,8 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -61,7 +59,7 @@ final class KeptPoints {
     assertThat(point.find()).as("the dry run prints its restore point").isTrue();
     Files.writeString(folder.resolve(FILE), point.group(1));
 
-    setRetention(PURGED.topic(), "-1");
+    cluster.setConfig(PURGED.topic(), "retention.ms", "-1");
     cluster.send(PURGED.topic(), List.of(LATE));
     var before = Map.of(PURGED, RecordsToDelete.beforeOffset(EARLY.size()));
     cluster.ask(admin -> admin.deleteRecords(before).all());
@@ -79,18 +77,12 @@ final class KeptPoints {
 
   private void writeExpired(String topic) throws Exception {
     cluster.createTopic(topic);
-    setRetention(topic, RETENTION_MS);
+    cluster.setConfig(topic, "retention.ms", RETENTION_MS);
     try (var producer = cluster.producer(Map.of())) {
       for (String value : EARLY) {
         producer.send(new ProducerRecord<>(topic, 0, EXPIRED_TIMESTAMP_MS, null, value)).get();
       }
     }
-  }
-
-  private void setRetention(String topic, String ms) {
-    var set = new AlterConfigOp(new ConfigEntry("retention.ms", ms), AlterConfigOp.OpType.SET);
-    cluster.ask(
-        admin -> admin.incrementalAlterConfigs(Map.of(resource(topic), List.of(set))).all());
   }
 
   /** The value for {@code --at}. */
