@@ -1,21 +1,18 @@
 package io.barnabas.conformance.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.conformance.archive.Job;
 import io.barnabas.conformance.archive.Terminal;
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
-import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Line;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.client.Topics;
+import io.barnabas.conformance.kcat.NewLibrdkafka;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,11 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class SlowLibrdkafkaTest {
   private static final Path SOURCES = Path.of("src/test/resources/librdkafka").toAbsolutePath();
-  private static final Path INSTALLED = Path.of("target/librdkafka").toAbsolutePath();
 
   @Test
   void aNewMemberGetsItsPartitionWhenResponsesAreSlow(@TempDir Path folder) throws IOException {
-    install();
+    Path python = NewLibrdkafka.python();
     int port = Ports.free();
     try (Line line = Line.to(port);
         BrokerProcess broker =
@@ -46,27 +42,12 @@ class SlowLibrdkafkaTest {
       try (Job members =
           new Terminal(folder, Map.of())
               .begin(
-                  "exec '%s/python/bin/python' '%s/second_member.py' %s %s"
-                      .formatted(INSTALLED, SOURCES, line.broker().bootstrapServers(), topic))) {
+                  "exec '%s' '%s/second_member.py' %s %s"
+                      .formatted(python, SOURCES, line.broker().bootstrapServers(), topic))) {
         assertThat(members.awaitExit(0))
             .contains("alone: 12 of 12", "shared: 12 of 12")
             .doesNotContain("Timed out");
       }
     }
-  }
-
-  private static void install() throws IOException {
-    assumeTrue(
-        Command.run("", List.of("sh", "-c", "command -v micromamba")).exitCode() == 0,
-        "micromamba is not installed");
-    new Terminal(Files.createDirectories(INSTALLED), Map.of())
-        .begin(
-            """
-            set -e; from='%s/environment.yml'
-            cmp -s "$from" environment.yml || micromamba create -y -q -p "$PWD/python" -f "$from"
-            cp "$from" .
-            """
-                .formatted(SOURCES))
-        .awaitExit(0);
   }
 }
