@@ -1,6 +1,5 @@
 package io.barnabas.broker.fetch;
 
-import static io.barnabas.broker.fetch.Fetching.from;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedBroker;
@@ -69,7 +68,7 @@ class EmptyBatchesTest {
   }
 
   private List<Long> offsetsFrom(int version, long offset) {
-    return Fetching.offsets(fetch(version, Fetching.of("orders", from(0, offset))));
+    return Fetching.offsets(fetch(version, Fetching.of("orders", Fetching.from(0, offset))));
   }
 
   @ParameterizedTest
@@ -84,7 +83,8 @@ class EmptyBatchesTest {
             List.of(record())));
 
     for (long offset = 0; offset <= 51; offset++) {
-      FetchRequest request = Fetching.of("orders", from(0, offset).partitionMaxBytes(maxBytes));
+      FetchRequest request =
+          Fetching.of("orders", Fetching.from(0, offset).partitionMaxBytes(maxBytes));
       assertThat(Fetching.offsets(fetch(version, request.isolationLevel(isolation))))
           .as("from %d", offset)
           .startsWith(offset <= 30 ? 30L : 51L);
@@ -131,7 +131,7 @@ class EmptyBatchesTest {
     startOn(List.of(List.of(record(), empty())));
     new Topics(broker.connect()).produce("orders", 0, record());
 
-    PartitionData data = fetch(12, Fetching.of("orders", from(0, 1).lastFetchedEpoch(0)));
+    PartitionData data = fetch(12, Fetching.of("orders", Fetching.from(0, 1).lastFetchedEpoch(0)));
 
     assertThat(Fetching.offsets(data)).containsExactly(11L);
   }
@@ -141,7 +141,7 @@ class EmptyBatchesTest {
     startOn(List.of(List.of(empty(), record(), record(), record()), List.of(record())));
     broker.volume().flipBit(new SegmentPaths(FOLDER, 0).log(), 8 * 7 + 1);
 
-    PartitionData data = fetch(12, Fetching.of("orders", from(0, 0)));
+    PartitionData data = fetch(12, Fetching.of("orders", Fetching.from(0, 0)));
 
     assertThat(Fetching.error(data)).isEqualTo(ErrorCode.CORRUPT_MESSAGE);
   }
@@ -149,7 +149,7 @@ class EmptyBatchesTest {
   @Test
   void aReplicaGetsTheEmptyBatches() throws IOException {
     startOn(List.of(List.of(empty()), List.of(record())));
-    FetchRequest request = Fetching.of("orders", from(0, 0));
+    FetchRequest request = Fetching.of("orders", Fetching.from(0, 0));
     request.topics().getFirst().topicId(topicId);
     request.replicaState(new FetchRequest.ReplicaState().replicaId(Reader.REPAIR.brokerId()));
 
