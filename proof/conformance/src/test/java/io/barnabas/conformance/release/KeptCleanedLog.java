@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.group.Eventually;
-import io.barnabas.record.RecordBatch;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,17 +71,15 @@ final class KeptCleanedLog {
     cluster.setConfig(PARTITION.topic(), LAG, "0");
     for (int node = 1; node <= cluster.mode().nodes; node++) {
       Path replica = replica(folder, node);
-      Eventually.holds(
-          () -> emptiedSegments(replica) == SUPERSEDED_SEGMENTS,
-          () -> emptiedSegments(replica) + " emptied segments in " + replica);
+      Eventually.holds(() -> paddedSegments(replica) == 2, () -> replica + " is not cleaned");
     }
     cluster.setConfig(PARTITION.topic(), LAG, NEVER);
   }
 
-  private static long emptiedSegments(Path replica) {
+  private static long paddedSegments(Path replica) {
     return Stream.of(replica.toFile().listFiles((_, name) -> name.endsWith(".log")))
         .mapToLong(File::length)
-        .filter(it -> it <= RecordBatch.HEADER_BYTES)
+        .filter(it -> it > PADDING.length())
         .count();
   }
 
