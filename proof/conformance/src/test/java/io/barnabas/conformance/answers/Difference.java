@@ -1,8 +1,11 @@
 package io.barnabas.conformance.answers;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.barnabas.protocol.ApiKey;
+import io.barnabas.record.RecordBatch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,7 +45,10 @@ record Difference(
         return;
       }
       int before = found.size();
-      if (kafkas.isObject() && ours.isObject()) {
+      if (path.endsWith(".records")
+          && Stream.of(kafkas, ours).anyMatch(it -> !batches(it, true).isEmpty())) {
+        compareCompacted(path, kafkas, ours, error);
+      } else if (kafkas.isObject() && ours.isObject()) {
         Set<String> names = new TreeSet<>(Set.of("errorCode"));
         // If the error codes differ, skip the other fields, which differ as a consequence.
         if (kafkas.path("errorCode").equals(ours.path("errorCode"))) {
@@ -51,7 +57,9 @@ record Difference(
         for (String name : names) {
           compare(
               path.isEmpty() ? name : path + "." + name,
-              kafkas.path(name),
+              name.equals("abortedTransactions")
+                  ? withoutSpent(path, kafkas, ours, error)
+                  : kafkas.path(name),
               ours.path(name),
               kafkas.path("errorCode").asText(error));
         }
@@ -80,6 +88,50 @@ record Difference(
     }
 
     /**
+     * Reports separately each aborted transaction that only Kafka lists, and that has no record in
+     * the fetched partition. Returns the rest of Kafka's list.
+     */
+    private JsonNode withoutSpent(String path, JsonNode kafkas, JsonNode ours, String error) {
+      JsonNode listed = kafkas.path("abortedTransactions");
+      List<JsonNode> lacking = unmatched(listed, ours.path("abortedTransactions"));
+      if (lacking.isEmpty()) {
+        return listed;
+      }
+      ArrayNode rest = Question.JSON.createArrayNode();
+      for (JsonNode aborted : listed) {
+        if (lacking.contains(aborted)
+            && !RecordsText.hasRecordOf(aborted, ours.at("/records/batches"))) {
+          compare(path + ".abortedWithoutRecords", aborted, MissingNode.getInstance(), error);
+        } else {
+          rest.add(aborted);
+        }
+      }
+      return rest.isEmpty() ? MissingNode.getInstance() : rest;
+    }
+
+    /** Reports each empty batch separately, so that a pattern for it can't hide any records. */
+    private void compareCompacted(String path, JsonNode kafkas, JsonNode ours, String error) {
+      JsonNode left = batches(kafkas, false);
+      JsonNode right = batches(ours, false);
+      compare(path + (right.isEmpty() ? ".onlyEmptyBatches" : ".batches"), left, right, error);
+      if (left.equals(right)) {
+        compare(path + ".bytes", bytesWithRecords(kafkas), bytesWithRecords(ours), error);
+      }
+      for (JsonNode batch : unmatched(batches(kafkas, true), batches(ours, true))) {
+        boolean isLeading =
+            left.isEmpty() || RecordsText.lastOffset(batch) < RecordsText.lastOffset(left.get(0));
+        compare(
+            path + (isLeading && !right.isEmpty() ? ".leadingEmptyBatch" : ".emptyBatch"),
+            batch,
+            MissingNode.getInstance(),
+            error);
+      }
+      for (JsonNode batch : unmatched(batches(ours, true), batches(kafkas, true))) {
+        compare(path + ".emptyBatch", MissingNode.getInstance(), batch, error);
+      }
+    }
+
+    /**
      * Compares the partitions that both fetch responses contain. Partitions that only one fetch
      * session returns are reported as a separate difference.
      */
@@ -98,6 +150,21 @@ record Difference(
       }
       found.add(new Difference(question, answer, path, show(kafkas), show(ours), error));
     }
+  }
+
+  private static JsonNode batches(JsonNode records, boolean areEmpty) {
+    ArrayNode selected = Question.JSON.createArrayNode();
+    for (JsonNode batch : records.path("batches")) {
+      if (RecordsText.isEmpty(batch) == areEmpty) {
+        selected.add(batch);
+      }
+    }
+    return selected;
+  }
+
+  private static JsonNode bytesWithRecords(JsonNode records) {
+    return IntNode.valueOf(
+        records.path("bytes").asInt() - RecordBatch.HEADER_BYTES * batches(records, true).size());
   }
 
   /**

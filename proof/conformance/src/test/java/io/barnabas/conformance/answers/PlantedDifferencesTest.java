@@ -6,6 +6,7 @@ import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.KafkaServer;
 import io.barnabas.conformance.broker.Make;
+import io.barnabas.conformance.release.PreviousRelease;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,23 +118,34 @@ class PlantedDifferencesTest {
   @ParameterizedTest
   @EnumSource
   void isFound(Fault fault, @TempDir Path folder) throws Exception {
-    SweepReport report = new SweepReport(Path.of("target", "sweep", "planted", fault.name()));
-    try (SweepCluster ours =
-            SweepCluster.start(plant(fault, folder.resolve("classes")), 1, folder.resolve("ours"));
+    assertFound(fault.name(), plant(fault, folder.resolve("classes")), fault.symptom, folder);
+  }
+
+  /** After a compaction, 0.5.0 sent responses without a record although records followed. */
+  @Test
+  void theEmptyResponsesOfAReleaseAreFound(@TempDir Path folder) throws Exception {
+    Make release = PreviousRelease.build("3954c6176e94fe9371680c63d200304314cace2a");
+    assertFound("0.5.0", release, "onlyEmptyBatches", folder);
+  }
+
+  private static void assertFound(String name, Make faulty, String symptom, Path folder)
+      throws Exception {
+    SweepReport report = new SweepReport(Path.of("target", "sweep", "planted", name));
+    try (SweepCluster ours = SweepCluster.start(faulty, 1, folder.resolve("ours"));
         SweepCluster kafka =
             SweepCluster.start(KafkaServer.V4_4.make(), 1, folder.resolve("kafka"))) {
       new Sweep(kafka, ours, report)
-          .run(0, seed -> seed < MAX_SEEDS && scriptsOf(fault, report).isEmpty());
+          .run(0, seed -> seed < MAX_SEEDS && scriptsOf(symptom, report).isEmpty());
     }
     report.write();
 
-    assertThat(scriptsOf(fault, report))
+    assertThat(scriptsOf(symptom, report))
         .anyMatch(it -> it.lines().filter(line -> line.startsWith(Script.QUESTION)).count() <= 30);
   }
 
-  private static List<String> scriptsOf(Fault fault, SweepReport report) {
+  private static List<String> scriptsOf(String symptom, SweepReport report) {
     return report.findings().entrySet().stream()
-        .filter(it -> it.getKey().contains(fault.symptom))
+        .filter(it -> it.getKey().contains(symptom))
         .map(Map.Entry::getValue)
         .toList();
   }

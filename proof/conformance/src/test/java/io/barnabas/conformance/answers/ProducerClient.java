@@ -75,7 +75,7 @@ final class ProducerClient implements Workload.Client {
     // Only a non-transactional producer bumps its own epoch.
     int raised = isTransactional ? epoch : epoch + 1;
     load.set("producerEpoch", isNew ? Workload.near(epoch) : "(%d!%d)".formatted(epoch, raised));
-    load.set("version", isNew ? "12,13" : "3,4,5,6,7,8,9,10,11")
+    load.set("version", isNew ? load.draw("$newProduce") : "3,4,5,6,7,8,9,10,11")
         .set("count", count)
         .set("sequence", sequence);
     if (Workload.isSuccess(ask("$produceInSequence"))) {

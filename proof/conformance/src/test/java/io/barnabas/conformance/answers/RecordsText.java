@@ -23,11 +23,14 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** Builds record batches from a script's descriptions, and renders fetched batches as text. */
 final class RecordsText {
+  private static final String EMPTY = "empty";
+
   private RecordsText() {}
 
   /**
    * Builds a batch from a description such as {@code {count: 3, bytes: 10, codec: 'lz4', producer:
-   * 'producer-1', epoch: 0, sequence: 0}}.
+   * 'producer-1', epoch: 0, sequence: 0}}. Keys count up from {@code key}, and {@code tombstone} is
+   * the index of a record without a value.
    */
   static ByteBuffer batch(JsonNode wanted, Aliases aliases) {
     try (MemoryRecordsBuilder builder =
@@ -47,8 +50,14 @@ final class RecordsText {
       for (int i = 0; i < wanted.path("count").asInt(1); i++) {
         byte[] value = new byte[wanted.path("bytes").asInt(10)];
         new Random(firstMs + i).nextBytes(value);
-        byte[] key = wanted.path("keyless").asBoolean() ? null : new byte[] {(byte) i};
-        builder.append(firstMs < 0 ? firstMs : firstMs + i % 3, key, value);
+        byte[] key =
+            wanted.path("keyless").asBoolean()
+                ? null
+                : new byte[] {(byte) (wanted.path("key").asInt() + i)};
+        builder.append(
+            firstMs < 0 ? firstMs : firstMs + i % 3,
+            key,
+            i == wanted.path("tombstone").asInt(-1) ? null : value);
       }
       return builder.build().buffer();
     }
@@ -82,7 +91,7 @@ final class RecordsText {
                       batch.baseSequence())
               : "";
       batches.add(
-          "%d-%d in epoch %d %s%s%s %08x"
+          "%d-%d in epoch %d %s%s%s%s %s"
               .formatted(
                   batch.baseOffset(),
                   batch.lastOffset(),
@@ -90,9 +99,32 @@ final class RecordsText {
                   batch.isControlBatch() ? "marker" : batch.compressionType(),
                   batch.isTransactional() ? " transactional" : "",
                   producer,
-                  content.getValue()));
+                  batch.deleteHorizonMs().isPresent() ? " expiring" : "",
+                  batch.iterator().hasNext() ? "%08x".formatted(content.getValue()) : EMPTY));
     }
     return batches;
+  }
+
+  /** Whether a {@linkplain #describe described} batch has no records. */
+  static boolean isEmpty(JsonNode batch) {
+    return batch.asText().endsWith(EMPTY);
+  }
+
+  /** Whether described batches have a record of an aborted transaction, before its marker. */
+  static boolean hasRecordOf(JsonNode aborted, JsonNode batches) {
+    String producer = " " + aborted.path("producerId").asText() + "/";
+    for (JsonNode batch : batches) {
+      if (batch.asText().contains(producer)
+          && !isEmpty(batch)
+          && lastOffset(batch) >= aborted.path("firstOffset").asLong()) {
+        return !batch.asText().contains("marker");
+      }
+    }
+    return false;
+  }
+
+  static long lastOffset(JsonNode batch) {
+    return Long.parseLong(batch.asText().split("[- ]", 3)[1]);
   }
 
   /**

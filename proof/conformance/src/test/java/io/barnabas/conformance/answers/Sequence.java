@@ -125,7 +125,8 @@ final class Sequence implements AutoCloseable {
     try (kafka;
         barnabas) {
       for (Interview side : List.of(kafka, barnabas)) {
-        side.ask("DeleteTopics 5 {topicNames: ['~a', '~b', '~c', '~d', '~log'], timeoutMs: 30000}");
+        side.ask(
+            "DeleteTopics 5 {topicNames: ['~a', '~b', '~c', '~d', '~log', '~compacted', '~plain'], timeoutMs: 30000}");
       }
     }
   }

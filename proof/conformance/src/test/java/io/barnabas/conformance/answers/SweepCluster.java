@@ -25,7 +25,8 @@ import java.util.regex.Pattern;
 
 /**
  * A Kafka or Barnabas cluster that many sequences share. Node 1 is the controller and hosts every
- * coordinator, and no timer changes any state, so equal requests have equal results.
+ * coordinator, and no timer changes any state between two requests, so equal requests have equal
+ * results.
  */
 final class SweepCluster implements Interview.Brokers, AutoCloseable {
   static final Path FOLDER = Path.of("src", "test", "resources", "sweep");
@@ -44,10 +45,14 @@ final class SweepCluster implements Interview.Brokers, AutoCloseable {
   private final List<BrokerProcess> nodes = new ArrayList<>();
   private final List<Broker> withLogin = new ArrayList<>();
 
-  private SweepCluster() {}
+  private final Path folder;
+
+  private SweepCluster(Path folder) {
+    this.folder = folder;
+  }
 
   static SweepCluster start(Make make, int count, Path folder) throws IOException {
-    SweepCluster cluster = new SweepCluster();
+    SweepCluster cluster = new SweepCluster(folder);
     Script setup = Script.read(FOLDER.resolve("cluster.txt"));
     String controller = "127.0.0.1:" + Ports.free();
     try {
@@ -139,6 +144,23 @@ final class SweepCluster implements Interview.Brokers, AutoCloseable {
         || (question.api() == ApiKey.METADATA
             && fields.path("allowAutoTopicCreation").asBoolean(true))) {
       awaitMetadata();
+      if (question.route().name().matches("compaction|retention")) {
+        age(question, aliases);
+      }
+    }
+  }
+
+  /** Runs the work that a config change's connection is named after, on a topic of node 1. */
+  private void age(Question change, Aliases aliases) throws IOException {
+    JsonNode fields = change.fields();
+    String topic = aliases.valueOf(fields.findPath("resourceName").asText());
+    try (Interview interview = new Interview(this, "", List.of())) {
+      LogAging log = new LogAging(interview, folder.resolve("node-1", "data"), topic);
+      if (change.route().name().equals("compaction")) {
+        log.compact();
+      } else {
+        log.expire(fields.findPath("name").asText(), fields.findPath("value").asLong());
+      }
     }
   }
 

@@ -24,7 +24,7 @@ class SweepTest {
 
   @Test
   void aFewSeedsGetKafkasAnswers() throws Exception {
-    sweep("few", 1, 0, 12);
+    sweep("few", 1, 0, 13);
   }
 
   @Test

@@ -75,6 +75,7 @@ final class Workload {
     return switch (kind) {
       case "producer" -> new ProducerClient(this, name);
       case "fetcher" -> new FetchClient(this, name);
+      case "reader" -> new ReaderClient(this, name);
       case "classic" -> new ClassicClient(this, name);
       case "queue" -> new ShareClient(this, name);
       default -> new HeartbeatClient(this, kind, name);
