@@ -68,6 +68,9 @@ final class Sequence implements AutoCloseable {
     if (kafkas.equals(Interview.WAITS) && !ours.equals(kafkas)) {
       kafkas = kafka.ask(sent, version, 1_000);
     }
+    if (question.route().name().equals("compacted")) {
+      kafkas = pastEmptyBatches(question, kafkas);
+    }
     steps.add(new Step(question, kafkas, ours));
     List<Difference> found = Difference.between(question, kafkas, ours);
     List<Difference> news = listed.unlisted(found);
@@ -84,6 +87,24 @@ final class Sequence implements AutoCloseable {
     }
     Interview.pause(isRead ? 0 : pauseMs);
     return AnswerText.parse(kafkas);
+  }
+
+  /**
+   * Fetches on from Kafka while it sends only empty batches and more follows. Barnabas must give
+   * that later response at once.
+   */
+  private String pastEmptyBatches(Question fetch, String response) throws IOException {
+    JsonNode batches = AnswerText.parse(response).findPath("batches");
+    if (batches.isEmpty() || !batches.valueStream().allMatch(RecordsText::isEmpty)) {
+      return response;
+    }
+    ObjectNode fields = fetch.fields().deepCopy();
+    fields
+        .findParent("fetchOffset")
+        .put("fetchOffset", RecordsText.lastOffset(batches.get(batches.size() - 1)) + 1);
+    Question next = new Question(fetch.api(), fetch.versions(), fetch.route(), fields);
+    String later = kafka.ask(next.toString());
+    return later.contains("batches") ? pastEmptyBatches(next, later) : response;
   }
 
   /**
