@@ -98,9 +98,9 @@ final class AgedClusters implements AutoCloseable {
               Aging.ABORTED_TAIL,
               Aging.ABORTED,
               Aging.TRIMMED);
-      gaps = inBatchesOfTen(AgedLog.create(endpoint, "restored-with-gaps", 1));
-      Instant written = Instant.now();
-      Eventually.holds(() -> newestPoint(bucket).isAfter(written), () -> newestPoint(bucket));
+      gaps = AgedLog.create(endpoint, "restored-with-gaps", 1);
+      // A restore drops all that was uploaded together with a corrupt batch.
+      writeFiveBatches(gaps, () -> awaitRestorePoint(bucket));
     }
     lost.stop();
     loseBatches(gaps, bucket);
@@ -111,6 +111,11 @@ final class AgedClusters implements AutoCloseable {
     saved.forEach(it -> logs.add(it.copiedTo(secondary)));
     logs.add(gaps.copiedTo(secondary));
     return secondary;
+  }
+
+  private static void awaitRestorePoint(Path bucket) {
+    Instant now = Instant.now();
+    Eventually.holds(() -> newestPoint(bucket).isAfter(now), () -> newestPoint(bucket));
   }
 
   private static Instant newestPoint(Path bucket) {
@@ -148,7 +153,8 @@ final class AgedClusters implements AutoCloseable {
     BrokerProcess leader = start(two);
     BrokerProcess follower = start(three);
     AgedLog repaired = Aging.MANY_PRODUCERS.apply(AgedLog.create(primary, "repaired", 2, 1));
-    AgedLog salvaged = inBatchesOfTen(AgedLog.create(primary, "salvaged", 2));
+    AgedLog salvaged = AgedLog.create(primary, "salvaged", 2);
+    writeFiveBatches(salvaged, () -> {});
     AgedLog truncated = AgedLog.create(primary, "truncated", 2, 3);
     truncated.write(0, 50);
     AgedLog tail = AgedLog.create(primary, "removed-tail", 2, 3);
@@ -208,16 +214,16 @@ final class AgedClusters implements AutoCloseable {
         .toList();
   }
 
-  private static AgedLog inBatchesOfTen(AgedLog log) {
-    for (int from = 0; from < 100; from += 10) {
+  private static void writeFiveBatches(AgedLog log, Runnable afterEach) {
+    for (int from = 0; from < 50; from += 10) {
       log.write(from, from + 10);
+      afterEach.run();
     }
-    return log;
   }
 
-  /** Corrupts the first, two middle and the last of ten batches. */
+  /** Corrupts the first, the middle and the last of five batches. */
   private static void loseBatches(AgedLog log, Path files) throws IOException {
-    for (int batch : List.of(0, 4, 5, 9)) {
+    for (int batch : List.of(0, 2, 4)) {
       log.corrupt(files, 10L * batch);
       log.forget(it -> it.offset() / 10 == batch);
     }

@@ -35,6 +35,7 @@ final class Endpoint implements AutoCloseable {
     return BrokerSettings.in(folder)
         .forGroups()
         .with("auto.create.topics.enable", "false")
+        .with("console.port", "-1")
         .with("log.cleaner.backoff.ms", "100")
         .with("log.cleaner.dedupe.buffer.size", "4194304")
         .with("log.initial.task.delay.ms", "0")
