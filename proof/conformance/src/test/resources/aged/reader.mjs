@@ -9,20 +9,36 @@ import kafkajs from 'kafkajs';
  */
 
 /**
+ * Returns a new group that has committed the start offsets. With several brokers, KafkaJS can lose a seek at startup.
+ * @param {import('kafkajs').Kafka} kafka
+ * @param {Map<string, string>} starts
+ * @returns {Promise<string>}
+ */
+async function groupAt(kafka, starts) {
+  const groupId = randomUUID();
+  const offsets = [...starts]
+    .filter(([, offset]) => offset !== 'earliest')
+    .map(([topic, offset]) => ({ topic, partition: 0, offset }));
+  if (offsets.length > 0) {
+    const member = kafka.consumer({ groupId, maxWaitTimeInMs: 100 });
+    await member.connect();
+    await member.subscribe({ topics: [...starts.keys()] });
+    await member.run({ autoCommit: false, eachMessage: async () => {} });
+    await member.commitOffsets(offsets);
+    await member.disconnect();
+  }
+  return groupId;
+}
+
+/**
  * @param {Subscription} subscription
  * @returns {Promise<void>}
  */
 async function follow({ server, starts }) {
-  const kafka = new kafkajs.Kafka({ brokers: [server], logLevel: kafkajs.logLevel.WARN });
-  const consumer = kafka.consumer({ groupId: randomUUID() });
+  const kafka = new kafkajs.Kafka({ brokers: [server], connectionTimeout: 60_000, logLevel: kafkajs.logLevel.WARN });
+  const consumer = kafka.consumer({ groupId: await groupAt(kafka, starts) });
   consumer.on(consumer.events.CRASH, ({ payload }) => {
     if (!payload.restart) starts.forEach((start, topic) => console.log(`${server}/${topic}/${start} error ${payload.error}`));
-  });
-  const stopSeeking = consumer.on(consumer.events.GROUP_JOIN, () => {
-    for (const [topic, offset] of starts) {
-      if (offset !== 'earliest') consumer.seek({ topic, partition: 0, offset });
-    }
-    stopSeeking();
   });
   await consumer.connect();
   await consumer.subscribe({ topics: [...starts.keys()], fromBeginning: true });

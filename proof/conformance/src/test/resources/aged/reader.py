@@ -10,7 +10,7 @@ Record = tuple[int, Optional[bytes], Optional[bytes]]
 
 def kafka_python(server: str, topic: str, start: str) -> Iterator[Record]:
     from kafka import KafkaConsumer, TopicPartition
-    consumer = KafkaConsumer(bootstrap_servers=server)
+    consumer = KafkaConsumer(bootstrap_servers=server, api_version_auto_timeout_ms=60_000)
     partition = TopicPartition(topic, 0)
     consumer.assign([partition])
     if start == "earliest":

@@ -247,9 +247,12 @@ final class AgedLog {
 
   /** Waits until background work, such as compaction, has made the log equal to the model. */
   void awaitSettled() {
-    try (var consumer = JavaReader.open(endpoint.server(), topic, "earliest")) {
+    var consumer = JavaReader.open(endpoint.server(), topic, "earliest");
+    try {
       Eventually.holds(
           () -> difference(consumer).isEmpty(), () -> topic + ": " + difference(consumer));
+    } finally {
+      // An ordinary close would wait for the pending fetch.
       consumer.close(CloseOptions.timeout(Duration.ZERO));
     }
   }

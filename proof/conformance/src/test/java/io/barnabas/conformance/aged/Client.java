@@ -14,12 +14,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A client library with its default settings, in a small reader program.
+ * A client library with its default settings, in a small reader program. Only connection timeouts
+ * are raised, because hundreds of consumers start at once.
  *
  * <p>Each argument of a reader is a read, {@code SERVER/TOPIC/START}, where START is an offset or
- * {@code earliest}. The reader follows partition 0 of each read, until its standard
- * input ends. It prints {@code READ OFFSET HEX-KEY VALUE-MD5} for a record, with {@code null} for a
- * tombstone's digest, and {@code READ error MESSAGE} for an error that reaches the application.
+ * {@code earliest}. The reader follows partition 0 of each read, until its standard input ends. It
+ * prints {@code READ OFFSET HEX-KEY VALUE-MD5} for a record, with {@code null} for a tombstone's
+ * digest, and {@code READ error MESSAGE} for an error that reaches the application.
  */
 enum Client {
   JAVA,

@@ -77,7 +77,7 @@ class RollbackTest {
    * @param compactsAgain whether Kafka compacts the logs from their start. Otherwise compaction is
    *     off in Kafka's metadata, so that the files stay unchanged
    */
-  void rollBack(Make writer, KafkaServer release, boolean compactsAgain, List<Aging> agings)
+  private void rollBack(Make writer, KafkaServer release, boolean compactsAgain, List<Aging> agings)
       throws IOException {
     BrokerSettings settings = Endpoint.settings(folder);
     try (BrokerProcess kafka = release.start(settings);
