@@ -3,34 +3,61 @@ import { createHash, randomUUID } from 'node:crypto';
 import kafkajs from 'kafkajs';
 
 /**
- * @param {string} read
+ * @typedef {object} Subscription
+ * @property {string} server
+ * @property {Map<string, string>} starts by topic
+ */
+
+/**
+ * Returns a new group that has committed the start offsets. With several brokers, KafkaJS can lose a seek at startup.
+ * @param {import('kafkajs').Kafka} kafka
+ * @param {Map<string, string>} starts
+ * @returns {Promise<string>}
+ */
+async function groupAt(kafka, starts) {
+  const groupId = randomUUID();
+  const offsets = [...starts]
+    .filter(([, offset]) => offset !== 'earliest')
+    .map(([topic, offset]) => ({ topic, partition: 0, offset }));
+  if (offsets.length > 0) {
+    const member = kafka.consumer({ groupId, maxWaitTimeInMs: 100 });
+    await member.connect();
+    await member.subscribe({ topics: [...starts.keys()] });
+    await member.run({ autoCommit: false, eachMessage: async () => {} });
+    await member.commitOffsets(offsets);
+    await member.disconnect();
+  }
+  return groupId;
+}
+
+/**
+ * @param {Subscription} subscription
  * @returns {Promise<void>}
  */
-async function follow(read) {
-  const [server, topic, start] = read.split('/');
-  const kafka = new kafkajs.Kafka({ brokers: [server], logLevel: kafkajs.logLevel.WARN });
-  const consumer = kafka.consumer({ groupId: randomUUID() });
+async function follow({ server, starts }) {
+  const kafka = new kafkajs.Kafka({ brokers: [server], connectionTimeout: 60_000, logLevel: kafkajs.logLevel.WARN });
+  const consumer = kafka.consumer({ groupId: await groupAt(kafka, starts) });
   consumer.on(consumer.events.CRASH, ({ payload }) => {
-    if (!payload.restart) console.log(`${read} error ${payload.error}`);
+    if (!payload.restart) starts.forEach((start, topic) => console.log(`${server}/${topic}/${start} error ${payload.error}`));
   });
-  if (start !== 'earliest') {
-    const stopSeeking = consumer.on(consumer.events.GROUP_JOIN, () => {
-      consumer.seek({ topic, partition: 0, offset: start });
-      stopSeeking();
-    });
-  }
   await consumer.connect();
-  await consumer.subscribe({ topic, fromBeginning: true });
+  await consumer.subscribe({ topics: [...starts.keys()], fromBeginning: true });
   await consumer.run({
-    eachMessage: async ({ message: { offset, key, value } }) => {
+    eachMessage: async ({ topic, message: { offset, key, value } }) => {
       const digest = value === null ? 'null' : createHash('md5').update(value).digest('hex');
-      console.log(`${read} ${offset} ${key?.toString('hex') ?? ''} ${digest}`);
+      console.log(`${server}/${topic}/${starts.get(topic)} ${offset} ${key?.toString('hex') ?? ''} ${digest}`);
     },
   });
 }
 
-process.stdin.on('end', () => process.exit()).resume();
-// Consumers start one by one, because a busy event loop would run into the connection timeout of 1 s.
+// Reads of different topics share a consumer, because each consumer has to join a group.
+/** @type {Subscription[]} */
+const subscriptions = [];
 for (const read of process.argv.slice(2)) {
-  await follow(read).catch((error) => console.log(`${read} error ${error}`));
+  const [server, topic, start] = read.split('/');
+  const shared = subscriptions.find((it) => it.server === server && !it.starts.has(topic));
+  if (shared) shared.starts.set(topic, start);
+  else subscriptions.push({ server, starts: new Map([[topic, start]]) });
 }
+process.stdin.on('end', () => process.exit()).resume();
+for (const subscription of subscriptions) await follow(subscription);
