@@ -101,6 +101,7 @@ public final class BrokerProcess {
       broker.metrics().countConnections(limits.transport()::connectionUsage);
       Shard home = shards.all().getFirst();
       home.execute(new PeriodicGcTuner(home)::start);
+      home.execute(() -> HeapTrimmer.startIfEnabled(home));
       return new BrokerProcess(broker, network, shards, diskThreads);
     } catch (RuntimeException | Error e) {
       if (network != null) {

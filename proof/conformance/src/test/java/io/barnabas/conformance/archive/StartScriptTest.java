@@ -51,12 +51,13 @@ class StartScriptTest {
   @ParameterizedTest
   @CsvSource({
     "256m, 96, 64, Serial",
+    "512m, 250, 123, Serial",
     "1g, 512, 371, Serial",
     "16g, 4096, 2048, G1",
     "512g, 16384, 8192, G1",
     "16g -Xmx256m, 256, 2048, Serial",
     "3g -Xms1g, 1024, 512, G1",
-    "2g -XX:MaxRAMPercentage=75.0, 1536, 416, G1"
+    "2g -XX:MaxRAMPercentage=75.0, 1536, 372, G1"
   })
   void heapAndCollectorFollowTheMemory(String memory, long heap, long direct, String collector)
       throws IOException {
