@@ -17,6 +17,8 @@ public final class ObjectStoreException extends RuntimeException {
     DENIED,
     /** No such bucket, a wrong region, or a store without conditional writes. */
     MISCONFIGURED,
+    /** This cluster runs on an old copy of its disks, and may not write to the bucket. */
+    OUTDATED,
     THROTTLED,
     /** The store is down or too slow, or the failure has no more specific reason. */
     UNAVAILABLE

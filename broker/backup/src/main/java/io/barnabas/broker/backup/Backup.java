@@ -54,6 +54,7 @@ public final class Backup {
   static final String LACK = "lacks remote.backup.enable=true, or runs an earlier release";
 
   private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
+  private static final long SCAN_PATIENCE_MS = 2_000;
   private static final String POINT = "The restore point";
   private static final String EXPIRY = "The expiry of restore points";
   private static final int EXPIRIES_PER_PERIOD = 8;
@@ -80,6 +81,7 @@ public final class Backup {
   private @Nullable RestorePointParticipant own;
   private @Nullable OtherBrokers others;
   private CompletableFuture<?> expiry = CompletableFuture.completedFuture(null);
+  private CompletableFuture<?> scan = CompletableFuture.completedFuture(null);
   private long nextExpiryMs = Long.MIN_VALUE;
   private long nextPointMs = Long.MIN_VALUE;
 
@@ -282,15 +284,25 @@ public final class Backup {
                 : RestorePoints.list(current.store()).thenAccept(this::onListed))
         .thenRun(() -> misconfiguration = misconfiguration(image))
         .thenCompose(
-            _ ->
-                isInCharge
-                    ? noted("Recording deleted topics", deleted::scan).thenCompose(_ -> work())
-                    : Stages.done())
+            _ -> isInCharge ? recordDeletedTopics().thenCompose(_ -> work()) : Stages.done())
         .thenApply(
             _ ->
                 isInCharge && config.isEnabled()
                     ? Math.clamp(dueMs() - nowMs(), 0, intervalMs)
                     : intervalMs);
+  }
+
+  /** A requested point waits only briefly, because the scan needs a controller that may be gone. */
+  private CompletionStage<Void> recordDeletedTopics() {
+    if (scan.isDone()) {
+      scan = noted("Recording deleted topics", deleted::scan);
+    }
+    CompletionStage<Boolean> running = scan.thenApply(_ -> false);
+    return Stages.repeat(
+        home,
+        () ->
+            RestorePointParticipant.within(home, SCAN_PATIENCE_MS, running, true)
+                .thenApply(isRunning -> isRunning && !requests.areWaiting()));
   }
 
   /**
@@ -333,7 +345,9 @@ public final class Backup {
       return Stages.done();
     }
     long startMs = nowMs();
-    var cut = new RestorePointCoordinator(current, this::ask, frozen, requests.areWaiting());
+    var cut =
+        new RestorePointCoordinator(
+            current, this::ask, frozen, deleted::isDeleted, requests.areWaiting());
     var result = new PointResponse();
     requests.onBegin();
     return noted(

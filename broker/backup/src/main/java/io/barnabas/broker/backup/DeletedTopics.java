@@ -66,6 +66,12 @@ final class DeletedTopics {
     }
   }
 
+  /** Whether this broker has seen the topic's deletion, in the metadata or in the bucket. */
+  boolean isDeleted(Uuid topicId) {
+    return current.controller().image().topics().find(topicId) == null
+        && (remembered.containsKey(topicId) || known.containsKey(topicId));
+  }
+
   /** Forces a new scan. Called when another broker is in charge, or when a scan has failed. */
   void invalidate() {
     scansDue = Math.max(1, scansDue);

@@ -137,6 +137,10 @@ final class FrozenPartitions {
     return leader == null || point.brokerEpochs().getOrDefault(leader.id(), -1L) == leader.epoch();
   }
 
+  boolean isSaved(SavedLog.Key key) {
+    return finals.containsKey(key);
+  }
+
   /** Whether the partition's entry is final, and stays so if this broker becomes its leader. */
   boolean isSavedHere(SavedLog.Key key) {
     FinalPoint point = finals.get(key);

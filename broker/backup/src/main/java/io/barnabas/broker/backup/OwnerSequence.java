@@ -103,7 +103,7 @@ public final class OwnerSequence {
     if (isBehind(generation, names)) {
       outdated = own();
       throw new ObjectStoreException(
-          ObjectStoreException.Reason.MISCONFIGURED,
+          ObjectStoreException.Reason.OUTDATED,
           "this cluster runs on an old copy of its disks, or another copy has taken over the bucket, so it does not write to the bucket. If it is a clone, give it its own bucket. To get the newer data of a backup, stop it and run barnabas restore with empty directories. To take over this bucket and discard the newer data in it, set %s=%d for all brokers"
               .formatted(BucketClaim.GENERATION, generation + 1));
     }

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -118,8 +119,9 @@ public record RestorePoint(
    * Whether this point has a later record than {@code other}, or a partition that {@code other}
    * lacks.
    */
-  boolean hasMoreThan(RestorePoint other) {
+  boolean hasMoreThan(RestorePoint other, Predicate<Uuid> isIgnoredTopic) {
     return logs.entrySet().stream()
+        .filter(it -> !isIgnoredTopic.test(it.getKey().topicId()))
         .anyMatch(
             it ->
                 it.getValue().endOffset()

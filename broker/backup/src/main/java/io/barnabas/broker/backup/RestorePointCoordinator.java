@@ -16,6 +16,7 @@ import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.backup.SavedLog;
 import io.barnabas.replication.remote.Attempt;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,7 @@ final class RestorePointCoordinator {
   private final CurrentImage current;
   private final Shard home;
   private final FrozenPartitions frozen;
+  private final Predicate<Uuid> isDeleted;
   private final boolean isRequested;
   private final BiFunction<Integer, Request, CompletionStage<Response>> brokers;
 
@@ -76,7 +79,9 @@ final class RestorePointCoordinator {
       CurrentImage current,
       BiFunction<Integer, Request, CompletionStage<Response>> brokers,
       FrozenPartitions frozen,
+      Predicate<Uuid> isDeleted,
       boolean isRequested) {
+    this.isDeleted = isDeleted;
     this.frozen = frozen;
     this.isRequested = isRequested;
     this.current = current;
@@ -247,7 +252,7 @@ final class RestorePointCoordinator {
                 logs,
                 gaps.entrySet().stream().map(it -> describe(it.getValue(), it.getKey())).toList())
             .after(before);
-    if (isUnconfirmed && before != null && before.hasMoreThan(point)) {
+    if (isUnconfirmed && before != null && before.hasMoreThan(point, isDeleted)) {
       throw ClusterRestore.refusal(
           "no controller responds, and the previous point has records that this broker lacks");
     }

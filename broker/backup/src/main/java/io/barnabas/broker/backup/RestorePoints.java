@@ -195,7 +195,7 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
                     : read(complete.get())
                         .thenApply(
                             whole -> {
-                              if (partial.hasMoreThan(whole)) {
+                              if (partial.hasMoreThan(whole, _ -> false)) {
                                 throw refusalOf(partial);
                               }
                               gaps.accept(

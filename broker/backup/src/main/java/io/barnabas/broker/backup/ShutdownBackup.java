@@ -171,7 +171,12 @@ final class ShutdownBackup {
         long successors =
             isHandOverFailed ? 0 : partition.isr().stream().filter(staying::contains).count();
         var key = new SavedLog.Key(topic.name(), topic.id(), i);
-        if (partition.isr().stream().anyMatch(stopping::contains)
+        // An offline partition has no successor either, and must not be reported as handed over.
+        boolean isOffline =
+            partition.isr().isEmpty()
+                && partition.replicas().contains(current.nodeId())
+                && !frozen.isSaved(key);
+        if ((isOffline || partition.isr().stream().anyMatch(stopping::contains))
             && !staying.contains(partition.leader())
             && successors < Math.min(minIsr, partition.replicas().size())
             && !frozen.isSavedHere(key)) {
@@ -372,7 +377,7 @@ final class ShutdownBackup {
   private void report() {
     if (!failure.isEmpty()) {
       LOG.error(
-          "The backup is NOT up to date: {}. Keep this node's disks until you have restarted it and 'barnabas backup' has succeeded",
+          "The backup is NOT up to date: {}. If you need this node's latest records, keep its disks until you have restarted it and 'barnabas backup' has succeeded",
           failure);
     } else if (savedMs > 0) {
       LOG.info(

@@ -3,6 +3,7 @@ package io.barnabas.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.backup.RestorePoint;
+import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.protocol.ErrorCode;
@@ -229,6 +230,48 @@ class OldDiskTest {
     topic.pass(5);
     assertContinuesAfterAcknowledged();
     assertThat(savedEnds()).isSorted();
+  }
+
+  @Test
+  void aCleanRestartDoesNotForgetTheComparison() throws IOException {
+    revert(Copy.OF_RUNNING_THEN_CRASHED, 1, "backup");
+    topic.start(1);
+    topic.pass(1);
+    topic.stop(1);
+    topic.start(1);
+    assertThat(topic.read(1)).as("while the bucket is down").hasSize(10);
+    topic.stop(1);
+    topic.cluster.bucket().calm();
+    topic.start(1);
+
+    assertContinuesAfterAcknowledged();
+    assertThat(savedEnds()).isSorted();
+  }
+
+  @Test
+  void aWholeClusterOnCopiesOfDifferentAgesServesThemAndSparesTheBucket() throws IOException {
+    begin(1, "backup");
+    topic.produce(10);
+    topic.stop(1);
+    Map<Integer, Map<Path, byte[]>> disks = new HashMap<>(Map.of(1, topic.backUp(1)));
+    topic.start(1);
+    topic.pass(4);
+    for (int node : new int[] {SimulatedCluster.CONTROLLER, 2, 3, 4}) {
+      disks.put(node, topic.backUp(node));
+    }
+    topic.produce(10);
+    topic.pass(10);
+    for (var disk : disks.entrySet()) {
+      topic.cluster.kill(disk.getKey());
+      topic.restore(disk.getKey(), disk.getValue());
+    }
+
+    topic.cluster.start(SimulatedCluster.CONTROLLER);
+    topic.start(1, 2, 3, 4);
+    topic.pass(20);
+
+    assertThat(topic.read(1)).isEqualTo(topic.acknowledged.subList(0, 10));
+    assertThat(savedEnds()).endsWith(20L);
   }
 
   @Test

@@ -172,6 +172,21 @@ class ShutdownBackupTest {
   }
 
   @Test
+  void aDeletedTopicNeitherFailsNorDelaysThePointOfAClusterWithoutAController() {
+    start(1, 1);
+    stop(0, 2, 3, 4);
+    assertThat(request(1, 10_000).trouble()).isEmpty();
+    write(100);
+    new Topics(topic.cluster.connect(1)).delete("only1");
+    acknowledged.remove("only1");
+    topic.cluster.stop(SimulatedCluster.CONTROLLER);
+
+    assertThat(stop(0, 1)).isLessThan(20_000);
+
+    assertAllSaved();
+  }
+
+  @Test
   void aRollingRestartDoesNotWaitForTheBucket() {
     start(2);
     topic.cluster.bucket().delay(30_000 * MS, 30_001 * MS);

@@ -1,6 +1,8 @@
 package io.barnabas.replication.remote;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.completedStage;
+import static java.util.concurrent.CompletableFuture.failedStage;
 
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.task.Stages;
@@ -37,8 +39,18 @@ record NewerRecords(RemoteShard remote, RemoteLogs.LeaderLog log) {
     // Check the owner first, because a folder that is not mounted looks like an empty bucket.
     return remote
         .generation()
-        .thenCompose(
-            it -> saved().thenCompose(saved -> find(saved, log.endOffset() == 0 ? 0 : it)));
+        .thenCompose(it -> saved().thenCompose(saved -> find(saved, log.endOffset() == 0 ? 0 : it)))
+        .exceptionallyCompose(recovery(this::keepOutdatedCopy));
+  }
+
+  /** A whole cluster on old disks serves what it has. It can't harm the bucket. */
+  private CompletionStage<Optional<SavedBatches>> keepOutdatedCopy(Throwable failure) {
+    boolean isOutdated =
+        failure instanceof ObjectStoreException it
+            && it.reason() == ObjectStoreException.Reason.OUTDATED;
+    return isOutdated && log.endOffset() > 0
+        ? completedStage(Optional.empty())
+        : failedStage(failure);
   }
 
   /**

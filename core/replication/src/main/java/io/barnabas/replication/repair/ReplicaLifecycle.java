@@ -753,7 +753,7 @@ public final class ReplicaLifecycle {
   /** Starts opening the log, unless it was already started or the replica is closed. */
   public void open() {
     if (opening == null && !isClosed()) {
-      load(restore::downloadIfDue);
+      load(() -> snapshotCheck.load().thenCompose(_ -> restore.downloadIfDue()));
     }
   }
 

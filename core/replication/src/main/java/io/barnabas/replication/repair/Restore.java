@@ -36,7 +36,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Restore {
   private static final Logger LOG = LoggerFactory.getLogger(Restore.class);
-  private static final String MARKER = "awaits-bucket";
   private static final Backoff RETRY = new Backoff(500, 10_000);
 
   /** How long to wait for the coordinators to rewind groups, if no record is known to be lost. */
@@ -62,7 +61,9 @@ final class Restore {
   /** Whether a missing folder makes the log suspect. For a new partition it does not. */
   private boolean needsFolder;
 
-  private boolean isMarked;
+  /** Persists the suspicion, because the next start would not detect the loss again. */
+  private final FolderFlag marker;
+
   private boolean isRefilled;
   private @Nullable Task lookup;
   private @Nullable Sealed sealed;
@@ -77,6 +78,7 @@ final class Restore {
     this.evidence = evidence;
     this.host = host;
     this.world = world;
+    this.marker = new FolderFlag(life, "awaits-bucket");
   }
 
   void suspect(DataLoss loss) {
@@ -122,33 +124,12 @@ final class Restore {
 
   void revise(PartitionLog log) {
     isSuspect &= hasLost || log.logEndOffset() == 0;
-    mark(isSuspect && (isMarked || !evidence.isReplaceable()));
-  }
-
-  /**
-   * Persists the suspicion in a marker file, because the next start would not detect the loss
-   * again.
-   */
-  private void mark(boolean isWanted) {
-    if (isWanted != isMarked) {
-      isMarked = isWanted;
-      Path folder = life.identity().folder();
-      Path marker = folder.resolve(MARKER);
-      Stages.watch(
-          life.change(
-              isWanted
-                  ? it -> it.replace(marker, ByteBuffer.allocate(0))
-                  : it -> {
-                    if (it.delete(marker)) {
-                      it.syncDirectory(folder);
-                    }
-                  }));
-    }
+    marker.set(isSuspect && (marker.isSet() || !evidence.isReplaceable()));
   }
 
   void onCaughtUp() {
     isSuspect = false;
-    mark(false);
+    marker.set(false);
   }
 
   /** Starts checking the bucket. Called once no peer has more records than the open log. */
@@ -275,7 +256,10 @@ final class Restore {
     cause =
         "group offsets must first be reset to %d, but %s. unclean.leader.election.enable=true on the topic ends the wait"
             .formatted(end.endOffset(), failure.getMessage());
-    LOG.warn("Partition {} waits: {}", life.partition(), cause);
+    // The first attempt often fails only because a coordinator has not seen the election yet.
+    if (nowNs() - end.timeNs() >= PATIENCE_NS) {
+      LOG.warn("Partition {} waits: {}", life.partition(), cause);
+    }
     life.review();
     return failedStage(failure);
   }
@@ -317,14 +301,10 @@ final class Restore {
   CompletionStage<?> downloadIfDue() {
     RemoteLogs remote = host.remote();
     Path folder = life.identity().folder();
-    return (isKept() ? life.onLane(it -> it.exists(folder.resolve(MARKER))) : completedStage(false))
-        .thenAccept(
-            exists -> {
-              isMarked = exists;
-              hasLost |= exists;
-            })
+    return (isKept() ? marker.load() : Stages.done())
+        .thenRun(() -> hasLost |= marker.isSet())
         .thenCompose(_ -> needsFolder ? life.onLane(it -> it.exists(folder)) : completedStage(true))
-        .thenAccept(exists -> isSuspect |= isMarked || !exists)
+        .thenAccept(exists -> isSuspect |= marker.isSet() || !exists)
         .thenCompose(
             _ -> remote != null && remote.isRestored(life.identity()) ? download() : Stages.done());
   }

@@ -32,6 +32,10 @@ final class SnapshotCheck {
   private final ReplicaWorld world;
   private final ReplicaLifecycle life;
   private final ReplicaLifecycle.Host host;
+
+  /** Set while the check is overdue, because a clean shutdown erases the trace of the crash. */
+  private final FolderFlag overdue;
+
   private State state;
   private @Nullable CompletableFuture<Void> attempt;
 
@@ -42,13 +46,26 @@ final class SnapshotCheck {
     this.world = world;
     this.life = life;
     this.host = host;
-    RemoteLogs remote = host.remote();
-    boolean isDue =
-        remote != null
-            && !remote.isStarted()
-            && !life.stored().start().cleanShutdown()
-            && remote.mayHaveRecords(life.identity());
+    this.overdue = new FolderFlag(life, "awaits-bucket-check");
+    boolean isDue = hasBucket() && !remote().isStarted() && !life.stored().start().cleanShutdown();
     state = isDue ? State.DUE : State.DONE;
+  }
+
+  private boolean hasBucket() {
+    RemoteLogs remote = host.remote();
+    return remote != null && remote.mayHaveRecords(life.identity());
+  }
+
+  /** Resumes a check that the last run has left overdue. Called before the log is opened. */
+  CompletionStage<Void> load() {
+    return (hasBucket() ? overdue.load() : Stages.done())
+        .thenRun(
+            () -> {
+              if (overdue.isSet()) {
+                state = State.DUE;
+                onTerms();
+              }
+            });
   }
 
   boolean blocksLeader() {
@@ -57,6 +74,7 @@ final class SnapshotCheck {
 
   /** Called when the log is known to be complete, or a loss is known already. */
   void cancel() {
+    overdue.set(false);
     state = State.DONE;
   }
 
@@ -83,7 +101,10 @@ final class SnapshotCheck {
   }
 
   private void unblock() {
-    state = state == State.DUE && elected != null ? State.OVERDUE : state;
+    if (state == State.DUE && elected != null) {
+      state = State.OVERDUE;
+      overdue.set(true);
+    }
     life.review();
   }
 

@@ -1,0 +1,46 @@
+package io.barnabas.replication.repair;
+
+import io.barnabas.environment.task.Stages;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.CompletionStage;
+
+/** A flag that survives restarts, as an empty file in a replica's folder. Confined to one shard. */
+final class FolderFlag {
+  private final ReplicaLifecycle life;
+  private final String fileName;
+  private boolean isSet;
+
+  FolderFlag(ReplicaLifecycle life, String fileName) {
+    this.life = life;
+    this.fileName = fileName;
+  }
+
+  CompletionStage<Void> load() {
+    Path file = life.identity().folder().resolve(fileName);
+    return life.onLane(it -> it.exists(file)).thenAccept(exists -> isSet = exists);
+  }
+
+  boolean isSet() {
+    return isSet;
+  }
+
+  /** Changes the file in the background. */
+  void set(boolean isWanted) {
+    if (isWanted == isSet) {
+      return;
+    }
+    isSet = isWanted;
+    Path folder = life.identity().folder();
+    Path file = folder.resolve(fileName);
+    Stages.watch(
+        life.change(
+            volume -> {
+              if (isWanted) {
+                volume.replace(file, ByteBuffer.allocate(0));
+              } else if (volume.delete(file)) {
+                volume.syncDirectory(folder);
+              }
+            }));
+  }
+}
