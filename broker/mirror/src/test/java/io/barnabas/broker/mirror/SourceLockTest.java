@@ -75,6 +75,11 @@ class SourceLockTest {
         .isEqualTo(ErrorCode.POLICY_VIOLATION);
     both.configure("orders", "read.only", "false");
     purges.forEach((name, value) -> both.configure("orders", name, value));
+    both.configure("orders", "min.compaction.lag.ms", "1000");
+    both.configure("orders", "read.only", "true");
+    assertThat(List.of("delete.retention.ms", "min.compaction.lag.ms"))
+        .map(name -> both.tryConfigure(orders, name, "0"))
+        .containsOnly(ErrorCode.POLICY_VIOLATION);
   }
 
   @Test

@@ -139,8 +139,10 @@ public record SegmentCheck(
    * cleaner's checkpoint.
    */
   private boolean wasCompacted(Volume volume, long cleanedOffset) throws IOException {
+    SegmentInspection segment = new SegmentInspection(volume, paths);
     return endOffset <= cleanedOffset
-        || (cleanedOffset <= paths.baseOffset()
-            && new SegmentInspection(volume, paths).skipsOffsets());
+        // The cleaner's placeholder inherits the gap after the segments that it replaced.
+        || (fileBytes == RecordBatch.HEADER_BYTES && !segment.hasRecords())
+        || (cleanedOffset <= segment.firstOffset() && segment.skipsOffsets());
   }
 }

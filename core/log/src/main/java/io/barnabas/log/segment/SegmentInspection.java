@@ -1,5 +1,6 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -191,6 +192,15 @@ public final class SegmentInspection {
         nextOffset = batch.nextOffset();
       }
       return false;
+    }
+  }
+
+  /** The offset of the first batch. After compaction, the segment's base offset may be lower. */
+  @Internal
+  public long firstOffset() throws IOException {
+    try (VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
+      RecordBatch first = new BatchScanner(log, 0, log.size()).next();
+      return first == null ? paths.baseOffset() : first.baseOffset();
     }
   }
 

@@ -37,12 +37,19 @@ public final class TopicLock {
     TopicConfig next = TopicConfig.resolve(broker.layers(), wanted);
     if (limit(next, next.retentionMs()) < limit(old, old.retentionMs())
         || limit(next, next.retentionBytes()) < limit(old, old.retentionBytes())
-        || (next.isCompacted() && !old.isCompacted())
+        || compactsMore(next, old)
         || (Tiering.isEnabled(before) && !Tiering.isEnabled(wanted))) {
       throw new RefusedException(
           ErrorCode.POLICY_VIOLATION,
           "This change would delete records of a topic with read.only=true. Delete that config first.");
     }
+  }
+
+  private static boolean compactsMore(TopicConfig next, TopicConfig old) {
+    return next.isCompacted()
+        && (!old.isCompacted()
+            || next.deleteRetentionMs() < old.deleteRetentionMs()
+            || next.minCompactionLagMs() < old.minCompactionLagMs());
   }
 
   private static long limit(TopicConfig config, long retention) {
