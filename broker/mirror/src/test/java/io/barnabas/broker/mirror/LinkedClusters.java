@@ -291,10 +291,6 @@ final class LinkedClusters {
   }
 
   void configure(ConfigResource of, String name, String value) {
-    assertThat(tryConfigure(of, name, value)).isEqualTo(ErrorCode.NONE);
-  }
-
-  ErrorCode tryConfigure(ConfigResource of, String name, String value) {
     var change =
         new AlterableConfig()
             .name(name)
@@ -310,7 +306,7 @@ final class LinkedClusters {
                             .resourceType(of.type().id())
                             .resourceName(of.name())
                             .configs(List.of(change)))));
-    return ErrorCode.forCode(response.responses().getFirst().errorCode());
+    assertThat(response.responses().getFirst().errorCode()).isZero();
   }
 
   /**

@@ -58,31 +58,6 @@ class SourceLockTest {
   }
 
   @Test
-  void aLockedTopicRefusesOnlyTheConfigsThatDeleteRecords() {
-    start(Map.of());
-    cutOver();
-    ConfigResource orders = ConfigResource.ofTopic("orders");
-    var purges = Map.of("retention.ms", "1", "retention.bytes", "1", "cleanup.policy", "compact");
-
-    purges.forEach(
-        (name, value) ->
-            assertThat(both.tryConfigure(orders, name, value))
-                .as(name)
-                .isEqualTo(ErrorCode.POLICY_VIOLATION));
-    both.configure("orders", "retention.ms", "-1");
-    both.configure("orders", "max.message.bytes", "1000");
-    assertThat(both.tryConfigure(orders, "retention.ms", null))
-        .isEqualTo(ErrorCode.POLICY_VIOLATION);
-    both.configure("orders", "read.only", "false");
-    purges.forEach((name, value) -> both.configure("orders", name, value));
-    both.configure("orders", "min.compaction.lag.ms", "1000");
-    both.configure("orders", "read.only", "true");
-    assertThat(List.of("delete.retention.ms", "min.compaction.lag.ms"))
-        .map(name -> both.tryConfigure(orders, name, "0"))
-        .containsOnly(ErrorCode.POLICY_VIOLATION);
-  }
-
-  @Test
   void aLockedMirrorStillFollowsTheSourcesDeletionsAndRetention() {
     start(Map.of());
     var lock =

@@ -17,7 +17,6 @@ import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.image.TextSizes;
 import io.barnabas.metadata.image.UndecidedRetention;
 import io.barnabas.metadata.mirror.MirrorTopic;
-import io.barnabas.metadata.mirror.TopicLock;
 import io.barnabas.metadata.policy.PolicyReview;
 import io.barnabas.metadata.policy.Proposal;
 import io.barnabas.protocol.ErrorCode;
@@ -215,7 +214,6 @@ record ConfigAlteration(BrokerConfig broker) {
           ConfigRules.checkTopic(before, wanted, EffectiveConfig.of(broker, image).layers());
           if (!MirrorTopic.isReadOnly(image, resource.name())) {
             new TopicFeatureRules(image, broker, resource.name()).check(before, wanted);
-            TopicLock.checkChange(before, wanted, EffectiveConfig.of(broker, image));
           }
         }
         case GROUP -> {
