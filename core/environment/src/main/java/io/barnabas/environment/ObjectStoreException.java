@@ -17,7 +17,7 @@ public final class ObjectStoreException extends RuntimeException {
     DENIED,
     /** No such bucket, a wrong region, or a store without conditional writes. */
     MISCONFIGURED,
-    /** This cluster runs on an old copy of its disks, and may not write to the bucket. */
+    /** The bucket belongs to a newer copy of this cluster, or to a restore of it. */
     OUTDATED,
     THROTTLED,
     /** The store is down or too slow, or the failure has no more specific reason. */

@@ -297,12 +297,7 @@ public final class Backup {
     if (scan.isDone()) {
       scan = noted("Recording deleted topics", deleted::scan);
     }
-    CompletionStage<Boolean> running = scan.thenApply(_ -> false);
-    return Stages.repeat(
-        home,
-        () ->
-            RestorePointParticipant.within(home, SCAN_PATIENCE_MS, running, true)
-                .thenApply(isRunning -> isRunning && !requests.areWaiting()));
+    return requests.awaitUnlessRequested(scan, SCAN_PATIENCE_MS);
   }
 
   /**
@@ -345,9 +340,7 @@ public final class Backup {
       return Stages.done();
     }
     long startMs = nowMs();
-    var cut =
-        new RestorePointCoordinator(
-            current, this::ask, frozen, deleted::isDeleted, requests.areWaiting());
+    var cut = new RestorePointCoordinator(current, this::ask, frozen, deleted::isDeleted, requests);
     var result = new PointResponse();
     requests.onBegin();
     return noted(

@@ -162,6 +162,21 @@ public final class PointRequests {
     return wantedTicket > begunTicket;
   }
 
+  /**
+   * Waits for work that needs a controller, which a stopping cluster may have lost. Gives up after
+   * {@code patienceMs} if a request is pending, even one that arrives meanwhile. Never fails.
+   */
+  CompletionStage<Void> awaitUnlessRequested(CompletionStage<?> work, long patienceMs) {
+    CompletionStage<Boolean> running = Stages.settled(work).thenApply(_ -> false);
+    return Stages.repeat(
+        home, () -> within(home, patienceMs, running, true).thenApply(it -> it && !arePending()));
+  }
+
+  /** Whether a request waits for the running point or the next. */
+  boolean arePending() {
+    return wantedTicket > endedTicket;
+  }
+
   /** Forgets the waiting requests. Those that still need a point renew themselves by polling. */
   void forget() {
     wantedTicket = begunTicket;

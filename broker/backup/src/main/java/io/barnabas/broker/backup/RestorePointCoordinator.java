@@ -27,7 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -58,7 +60,7 @@ final class RestorePointCoordinator {
   private final Shard home;
   private final FrozenPartitions frozen;
   private final Predicate<Uuid> isDeleted;
-  private final boolean isRequested;
+  private final PointRequests requests;
   private final BiFunction<Integer, Request, CompletionStage<Response>> brokers;
 
   /** The last response of each participating broker. */
@@ -80,10 +82,10 @@ final class RestorePointCoordinator {
       BiFunction<Integer, Request, CompletionStage<Response>> brokers,
       FrozenPartitions frozen,
       Predicate<Uuid> isDeleted,
-      boolean isRequested) {
+      PointRequests requests) {
     this.isDeleted = isDeleted;
     this.frozen = frozen;
-    this.isRequested = isRequested;
+    this.requests = requests;
     this.current = current;
     this.brokers = brokers;
     home = current.home();
@@ -188,16 +190,21 @@ final class RestorePointCoordinator {
     boolean haveStopped =
         current.controller().image().brokers().values().stream()
             .allMatch(it -> members.containsKey(it.id()) || frozen.hasStopped(it));
-    if (!isRequested || !haveStopped) {
-      return current.catchUp();
-    }
-    CompletionStage<Boolean> confirmed =
-        current.catchUp().thenApply(_ -> true).exceptionally(recovery(_ -> false));
-    return RestorePointParticipant.within(home, CONTROLLER_TIMEOUT_MS, confirmed, false)
-        .thenApply(
-            it -> {
-              isUnconfirmed = !it;
-              return current.controller().image();
+    CompletableFuture<ClusterImage> confirmed = current.catchUp().toCompletableFuture();
+    return requests
+        .awaitUnlessRequested(confirmed, haveStopped ? CONTROLLER_TIMEOUT_MS : STEP_TIMEOUT_MS)
+        .thenCompose(
+            _ -> {
+              if (confirmed.state() != Future.State.SUCCESS
+                  && haveStopped
+                  && requests.arePending()) {
+                isUnconfirmed = true;
+                return CompletableFuture.completedStage(current.controller().image());
+              }
+              if (!confirmed.isDone()) {
+                throw ClusterRestore.refusal("no controller responds, and a broker is unreachable");
+              }
+              return confirmed;
             });
   }
 

@@ -234,7 +234,10 @@ final class OwnedBucket implements Bucket {
               if (wasOwn && own.generation() > owner.generation()) {
                 return takeOver(owner, own.generation());
               }
-              throw refusal(
+              throw new ObjectStoreException(
+                  wasOwn
+                      ? ObjectStoreException.Reason.OUTDATED
+                      : ObjectStoreException.Reason.MISCONFIGURED,
                   wasOwn
                       ? "a restore has given the bucket to cluster %s, so this cluster no longer writes there. To take it back, set %s=%d for all brokers"
                           .formatted(

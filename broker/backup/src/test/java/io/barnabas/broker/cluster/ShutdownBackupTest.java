@@ -187,6 +187,19 @@ class ShutdownBackupTest {
   }
 
   @Test
+  void aPeriodicPointThatWaitsForTheControllerDoesNotDelayTheLastBroker() {
+    settings.put("remote.backup.max.lag.ms", "2000");
+    start(1, 1);
+    stop(0, 2, 3, 4);
+    topic.cluster.stop(SimulatedCluster.CONTROLLER);
+    write(2_000);
+
+    assertThat(stop(0, 1)).isLessThan(20_000);
+
+    assertAllSaved();
+  }
+
+  @Test
   void aRollingRestartDoesNotWaitForTheBucket() {
     start(2);
     topic.cluster.bucket().delay(30_000 * MS, 30_001 * MS);
