@@ -86,10 +86,10 @@ final class AgedClusters implements AutoCloseable {
 
   private Endpoint restore() throws IOException {
     Path bucket = Files.createDirectories(folder.resolve("backup"));
-    BrokerProcess lost = start(backedUpNode("lost", bucket));
+    // The backup begins after the aging, because it keeps compacted-away records for a while.
+    BrokerProcess aging = start(Endpoint.settings(folder.resolve("lost")));
     List<AgedLog> saved;
-    AgedLog gaps;
-    try (Endpoint endpoint = new Endpoint(lost.broker())) {
+    try (Endpoint endpoint = new Endpoint(aging.broker())) {
       saved =
           aged(
               endpoint,
@@ -98,6 +98,11 @@ final class AgedClusters implements AutoCloseable {
               Aging.ABORTED_TAIL,
               Aging.ABORTED,
               Aging.TRIMMED);
+    }
+    aging.stop();
+    BrokerProcess lost = start(backedUpNode("lost", bucket));
+    AgedLog gaps;
+    try (Endpoint endpoint = new Endpoint(lost.broker())) {
       gaps = AgedLog.create(endpoint, "restored-with-gaps", 1);
       // A restore drops all that was uploaded together with a corrupt batch.
       writeFiveBatches(gaps, () -> awaitRestorePoint(bucket));
