@@ -249,6 +249,19 @@ class OldDiskTest {
   }
 
   @Test
+  void aCleanStopDuringTheComparisonDoesNotForgetIt() throws IOException {
+    revert(Copy.OF_RUNNING_THEN_CRASHED, 1, "tiered");
+    topic.cluster.bucket().calm();
+    topic.cluster.bucket().delay(1_500_000_000L, 1_900_000_000L);
+    topic.start(1);
+    topic.stop(1);
+    topic.cluster.bucket().delay(1_000_000, 2_000_000);
+    topic.start(1);
+
+    assertContinuesAfterAcknowledged();
+  }
+
+  @Test
   void aWholeClusterOnCopiesOfDifferentAgesServesThemAndSparesTheBucket() throws IOException {
     begin(1, "backup");
     topic.produce(10);

@@ -10,6 +10,7 @@ final class FolderFlag {
   private final ReplicaLifecycle life;
   private final String fileName;
   private boolean isSet;
+  private CompletionStage<?> lastChange = Stages.done();
 
   FolderFlag(ReplicaLifecycle life, String fileName) {
     this.life = life;
@@ -33,7 +34,7 @@ final class FolderFlag {
     isSet = isWanted;
     Path folder = life.identity().folder();
     Path file = folder.resolve(fileName);
-    Stages.watch(
+    lastChange =
         life.change(
             volume -> {
               if (isWanted) {
@@ -41,6 +42,12 @@ final class FolderFlag {
               } else if (volume.delete(file)) {
                 volume.syncDirectory(folder);
               }
-            }));
+            });
+    Stages.watch(lastChange);
+  }
+
+  /** Completes when the file agrees with the flag. */
+  CompletionStage<?> saved() {
+    return lastChange;
   }
 }

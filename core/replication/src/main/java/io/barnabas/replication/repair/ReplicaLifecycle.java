@@ -1280,7 +1280,11 @@ public final class ReplicaLifecycle {
   /** Closes the log; completes with whether that was clean. */
   public CompletionStage<Boolean> close() {
     String why = "the broker is shutting down";
-    return end(true, why, ReplicaLifecycle::closeLog, CompletableFuture::failedStage);
+    return end(
+        true,
+        why,
+        log -> snapshotCheck.postpone().thenCombine(closeLog(log), (_, _) -> null),
+        CompletableFuture::failedStage);
   }
 
   /** Closes even a failed log, but then fails, so that its files do not count as cleanly closed. */

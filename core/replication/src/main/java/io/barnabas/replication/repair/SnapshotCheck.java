@@ -37,6 +37,7 @@ final class SnapshotCheck {
   private final FolderFlag overdue;
 
   private State state;
+  private boolean hasBegun;
   private @Nullable CompletableFuture<Void> attempt;
 
   /** Where the log ended when the replica was elected; null while it follows. */
@@ -68,6 +69,15 @@ final class SnapshotCheck {
             });
   }
 
+  /** Leaves a check that has begun to the next run. Called before the log is closed cleanly. */
+  CompletionStage<?> postpone() {
+    if (state == State.DUE && hasBegun) {
+      overdue.set(true);
+      return overdue.saved();
+    }
+    return Stages.done();
+  }
+
   boolean blocksLeader() {
     return state == State.DUE && life.isElected();
   }
@@ -92,6 +102,7 @@ final class SnapshotCheck {
   /** Called when the log is open, and nothing else keeps it from its role. */
   void startIfDue() {
     if (state != State.DONE && life.isElected() && elected == null) {
+      hasBegun = true;
       elected = life.ownEnd();
       attempt = null;
       Task limit =
@@ -125,7 +136,10 @@ final class SnapshotCheck {
   }
 
   private CompletionStage<Void> onResult(LogEnd end, boolean isAhead) {
-    if (isAhead && state != State.DONE && !life.tasks().isClosed()) {
+    if (life.tasks().isClosed()) {
+      return Stages.done();
+    }
+    if (isAhead && state != State.DONE) {
       if (life.replica().filter(it -> it.log().logEndOffset() > end.offset()).isPresent()) {
         return remote()
             .rewind(life.identity(), life.assignment().leaderEpoch(), end.offset())
