@@ -31,6 +31,12 @@ public record Reader(int brokerId, long brokerEpoch, @Nullable String rack) {
     return brokerId == REPAIR.brokerId;
   }
 
+  /** Whether it copies the log as it is stored, and is no consumer. */
+  @Internal
+  public boolean isReplica() {
+    return isFollower() || isRepair();
+  }
+
   public boolean isFollower() {
     return brokerId >= 0;
   }

@@ -137,11 +137,7 @@ public final class Fetch {
     limits = limits(call.request(), maxBytes);
     highWatermarks =
         reader.isFollower() ? SessionRequests.highWatermarks(call.request()) : Map.of();
-    mayFollow = isOfBroker() && call.rights().allowOnCluster(Needed.ON_CLUSTER);
-  }
-
-  private boolean isOfBroker() {
-    return reader.isFollower() || reader.isRepair();
+    mayFollow = reader.isReplica() && call.rights().allowOnCluster(Needed.ON_CLUSTER);
   }
 
   /** Answers the call, now or when there is enough. */
@@ -158,7 +154,7 @@ public final class Fetch {
     if (context.sessionId() == 0 || mayFollow) {
       call.onDisconnect(sessions, () -> sessions.disconnect(connection));
     }
-    if (isOfBroker()) {
+    if (reader.isReplica()) {
       read(context, mayFollow);
     } else if (call.rights().verdicts() == null) {
       read(context, image.acls());
@@ -308,7 +304,7 @@ public final class Fetch {
       return FetchTarget.unknown(entry, ErrorCode.UNKNOWN_TOPIC_ID);
     }
     String name = topic == null ? key.topic() : topic.name();
-    if (!(isOfBroker() ? mayFollow : call.rights().allow(Needed.ON_TOPIC, TOPIC, name))) {
+    if (!(reader.isReplica() ? mayFollow : call.rights().allow(Needed.ON_TOPIC, TOPIC, name))) {
       return FetchTarget.unknown(entry, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
     }
     if (topic == null || topic.partition(key.partition()) == null) {

@@ -149,8 +149,8 @@ final class FetchExecution {
 
   private void onRead(FetchTarget target) {
     // Replicas copy every batch: an empty batch may carry a producer's state.
-    boolean isReplica = limits.reader().isFollower() || limits.reader().isRepair();
-    CompletionStage<Boolean> skip = isReplica ? null : target.skipToRecords(limits, shard);
+    CompletionStage<Boolean> skip =
+        limits.reader().isReplica() ? null : target.skipToRecords(limits, shard);
     if (skip == null) {
       endOneRead();
       return;
