@@ -146,10 +146,14 @@ public final class TailMemory {
   }
 
   private boolean hasRoom(int blocks) {
-    while (usedBlocks + blocks > keptBlocks && !droppable.isEmpty()) {
+    dropDownTo(keptBlocks - blocks);
+    return usedBlocks + blocks <= maxBlocks;
+  }
+
+  private void dropDownTo(int blocks) {
+    while (usedBlocks > blocks && !droppable.isEmpty()) {
       droppable.removeFirst().dropWhatIsInFile();
     }
-    return usedBlocks + blocks <= maxBlocks;
   }
 
   /** Has the tails written that wait longest, as many as hold what is missing. */
@@ -172,6 +176,15 @@ public final class TailMemory {
       swept += all.get(i).sweep() ? 1 : 0;
     }
     return swept == maxTails;
+  }
+
+  /**
+   * Drops what is in the files, down to an eighth of this memory. Later appends reuse those blocks,
+   * so a light load never fills the memory with records that the page cache has too.
+   */
+  @Internal
+  public void trim() {
+    dropDownTo(keptBlocks / 8);
   }
 
   /** How many blocks are in use beyond those that are kept. No write would free the lent ones. */

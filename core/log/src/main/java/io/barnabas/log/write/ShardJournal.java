@@ -34,6 +34,9 @@ public final class ShardJournal {
   private static final int MAX_FLUSHES = 2;
   private static final long SWEEP_MS = 3_000;
 
+  /** Lets followers and tailing consumers read the swept records from memory first. */
+  private static final long TRIM_DELAY_MS = 1_000;
+
   /** For all shards together. It bounds the cost on thousands of slowly written partitions. */
   private static final int TAILS_PER_SWEEP = 256;
 
@@ -114,6 +117,7 @@ public final class ShardJournal {
 
   private void sweepTails() {
     isSweepDue = false;
+    shard.timers().schedule(TRIM_DELAY_MS, memory::trim);
     if (memory.sweep(Math.ceilDiv(TAILS_PER_SWEEP, shard.budget().shards()))) {
       sweepTailsSoon();
     }
