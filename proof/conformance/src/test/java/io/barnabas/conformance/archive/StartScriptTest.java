@@ -50,7 +50,9 @@ class StartScriptTest {
 
   @ParameterizedTest
   @CsvSource({
-    "256m, 96, 64, Serial",
+    "256m, 80, 48, Serial",
+    "320m, 120, 60, Serial",
+    "256m -Xmx96m, 96, 64, Serial",
     "512m, 250, 123, Serial",
     "1g, 512, 371, Serial",
     "16g, 4096, 2048, G1",
@@ -66,6 +68,13 @@ class StartScriptTest {
             " MaxHeapSize = " + heap * MB,
             "MaxDirectMemorySize = " + direct * MB,
             "Use" + collector + "GC = true");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-Xmx2g, 0", "-Xms1g, 20", "-Xmn200m, 20", "-XX:NewRatio=3, 20"})
+  void g1GrowsByRegionsUnlessTheUserLaysOutTheHeap(String option, int percent) throws IOException {
+    assertThat(flags("KAFKA_OPTS='-XX:MaxRAM=16g -XX:+UnlockExperimentalVMOptions " + option + "'"))
+        .contains("G1ExpandByPercentOfAvailable = " + percent);
   }
 
   @ParameterizedTest

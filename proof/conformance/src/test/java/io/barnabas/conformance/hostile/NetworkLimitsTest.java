@@ -78,7 +78,7 @@ class NetworkLimitsTest {
       broker.write(broker.topic(20), 40, SmallBroker.batch(CompressionType.NONE, 1, new byte[MB]));
       assertThat(broker.process.stderr())
           .anyMatch(
-              line -> line.contains("num.worker.threads=63") && line.contains("clamped to 4"));
+              line -> line.contains("num.worker.threads=63") && line.contains("clamped to 3"));
       assertThatThrownBy(() -> broker.topic(10_000))
           .hasStackTraceContaining("max.broker.partitions");
     }
@@ -176,7 +176,7 @@ class NetworkLimitsTest {
     try (SmallBroker broker =
             new SmallBroker(BrokerSettings.in(folder).with("socket.listen.backlog.size", "500"));
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      ByteBuffer large = SmallBroker.batch(CompressionType.NONE, 1, new byte[8_300_000]);
+      ByteBuffer large = SmallBroker.batch(CompressionType.NONE, 1, new byte[6_200_000]);
       ByteBuffer usual = SmallBroker.batch(CompressionType.NONE, 1, new byte[MB]);
       List<String> topics = Stream.generate(() -> broker.topic(1)).limit(4).toList();
       List<Callable<Boolean>> writes =

@@ -38,9 +38,9 @@ final class SmallBroker implements AutoCloseable {
             new BrokerSettings(
                 settings.folder(),
                 settings.configs(),
-                List.of("-Xmx96m", "-XX:MaxDirectMemorySize=64m"),
+                List.of("-Xmx80m", "-Xmn16m", "-XX:MaxDirectMemorySize=48m"),
                 settings.make()));
-    process.awaitOutput(Pattern.compile("Memory budget: heap 9\\d MB, direct memory 64 MB"));
+    process.awaitOutput(Pattern.compile("Memory budget: heap 7\\d MB, direct memory 48 MB"));
     healthy = topic(1);
   }
 

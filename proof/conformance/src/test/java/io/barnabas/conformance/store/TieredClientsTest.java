@@ -165,7 +165,7 @@ class TieredClientsTest {
             new BrokerSettings(
                 folder,
                 it.configs(),
-                List.of("-Xmx96m", "-XX:MaxDirectMemorySize=64m"),
+                List.of("-Xmx80m", "-Xmn16m", "-XX:MaxDirectMemorySize=48m"),
                 it.make()));
     String topic = broker.create(partitions, 64);
     List<String> sent =
