@@ -12,6 +12,7 @@ import io.barnabas.benchmarks.row.SteadyRows;
 import io.barnabas.benchmarks.server.ApacheKafka;
 import io.barnabas.benchmarks.server.AsyncProfiler;
 import io.barnabas.benchmarks.server.Barnabas;
+import io.barnabas.benchmarks.server.CloudVolume;
 import io.barnabas.benchmarks.server.Contestant;
 import io.barnabas.benchmarks.server.Profiler;
 import java.io.IOException;
@@ -91,13 +92,13 @@ public final class Main implements Callable<Integer> {
   @Option(
       names = "--seconds",
       description =
-          "Length of a measured window. Default: 10; 8 for everyday loads; 5 for the other rows of --headline")
+          "Length of a measured window. Default: 10; 8 for everyday loads; 40 for capped rows; 5 for the other rows of --headline")
   private @Nullable Integer seconds;
 
   @Option(
       names = "--warm-up",
       description = {
-        "Seconds of load before each measurement (default: 8).",
+        "Seconds of load before each measurement (default: 8; 40 for capped rows).",
         "With --headline, the default is to warm up until the JIT compilers are idle, for at most 30 s.",
         "The everyday loads always warm up until the JIT compilers are idle. For them, this option sets the time limit (default: 40), which some loads extend."
       })
@@ -135,6 +136,11 @@ public final class Main implements Callable<Integer> {
   private int restartGigabytes;
 
   @Option(
+      names = "--file-system",
+      description = "The file system of the capped rows: xfs or ext4. Default: ${DEFAULT-VALUE}")
+  private String fileSystem = "xfs";
+
+  @Option(
       names = "--profile",
       description =
           "Profile the measured windows; flame graphs go to proof/benchmarks/target/profile.")
@@ -151,7 +157,9 @@ public final class Main implements Callable<Integer> {
   /** The names that {@code --only} takes. */
   static final class RowNames extends ArrayList<String> {
     RowNames() {
-      super(new Rows(0, 0).all().stream().map(Row::name).toList());
+      super(
+          new Rows(0, 0, new CloudVolume.Kind(Path.of(""), ""))
+              .all().stream().map(Row::name).toList());
     }
   }
 
@@ -231,7 +239,10 @@ public final class Main implements Callable<Integer> {
       return List.of(new Part(SteadyRows.ONE_BROKER, count), new Part(rows(), count));
     }
     if (!isOrdinaryDisk) {
-      return List.of(new Part(rows(), count));
+      return rows().stream().collect(Collectors.partitioningBy(Rows::isCapped)).values().stream()
+          .filter(it -> !it.isEmpty())
+          .map(it -> new Part(it, count))
+          .toList();
     }
     if (!only.isEmpty()) {
       throw new ParameterException(new CommandLine(this), "--ordinary-disk takes no --only");
@@ -279,7 +290,11 @@ public final class Main implements Callable<Integer> {
   }
 
   private List<Row> rows() {
-    Rows all = new Rows(coldGigabytes, restartGigabytes);
+    Rows all =
+        new Rows(
+            coldGigabytes,
+            restartGigabytes,
+            new CloudVolume.Kind(Objects.requireNonNull(root), fileSystem));
     if (only.isEmpty()) {
       return isHeadline ? all.headline() : all.everyday();
     }
@@ -298,6 +313,10 @@ public final class Main implements Callable<Integer> {
   private Windows windows(Part part) {
     if (quick) {
       return new Windows(QUICK, QUICK, QUICK);
+    }
+    if (part.rows().stream().allMatch(Rows::isCapped)) {
+      Duration warmUp = secondsOr(warmUpSeconds, 40);
+      return new Windows(warmUp, warmUp, secondsOr(seconds, 40));
     }
     if (part.isSteady()) {
       Duration bound = secondsOr(warmUpSeconds, 40);

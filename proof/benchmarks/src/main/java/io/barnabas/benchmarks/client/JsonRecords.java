@@ -10,26 +10,55 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** Generates keyed JSON orders of 1 KB. Each order carries its scheduled send time. */
+/** Generates keyed JSON orders, by default of 1 KB. Each order carries its scheduled send time. */
 public final class JsonRecords {
   static final int VALUE_BYTES = 1_000;
   private static final int KEYS = 1_000_000;
-  private static final int ITEMS = 7;
+  private static final int ITEMS_PER_KB = 7;
   private static final String START = "{\"due\":\"";
   private static final int TIME_DIGITS = 16;
   private static final List<String> WORDS =
       List.of("garden", "kitchen", "office", "outdoor", "toys", "books", "audio", "tools");
 
   /** There are more values than fit in a batch, so that compression never sees a value twice. */
-  private static final List<byte[]> VALUES =
-      IntStream.range(0, 4_096).mapToObj(seed -> order(new SplittableRandom(seed))).toList();
+  private static final int VALUES = 4_096;
+
+  private static final List<byte[]> USUAL_VALUES = values(new Sizes(VALUE_BYTES, VALUE_BYTES));
+
+  private final List<byte[]> values;
 
   private final SplittableRandom chance = new SplittableRandom(1);
   private int index;
 
+  /** The range over which the sizes of values are evenly spread. */
+  public record Sizes(int minBytes, int maxBytes) {
+    public int meanBytes() {
+      return (minBytes + maxBytes) / 2;
+    }
+  }
+
+  public JsonRecords() {
+    values = USUAL_VALUES;
+  }
+
+  public JsonRecords(Sizes sizes) {
+    values = values(sizes);
+  }
+
+  private static List<byte[]> values(Sizes sizes) {
+    SplittableRandom size = new SplittableRandom(1);
+    return IntStream.range(0, VALUES)
+        .mapToObj(
+            seed ->
+                order(
+                    new SplittableRandom(seed),
+                    size.nextInt(sizes.minBytes(), sizes.maxBytes() + 1)))
+        .toList();
+  }
+
   public ProducerRecord<byte[], byte[]> next(String topic, long dueNanos) {
-    index = (index + 1) % VALUES.size();
-    byte[] value = VALUES.get(index).clone();
+    index = (index + 1) % VALUES;
+    byte[] value = values.get(index).clone();
     System.arraycopy(
         bytes(HexFormat.of().toHexDigits(dueNanos)), 0, value, START.length(), TIME_DIGITS);
     return new ProducerRecord<>(topic, bytes("customer-" + chance.nextInt(KEYS)), value);
@@ -40,17 +69,19 @@ public final class JsonRecords {
         new String(value, START.length(), TIME_DIGITS, StandardCharsets.US_ASCII));
   }
 
-  private static byte[] order(SplittableRandom chance) {
+  private static byte[] order(SplittableRandom chance, int sizeBytes) {
     String items =
-        Stream.generate(() -> item(chance)).limit(ITEMS).collect(Collectors.joining(","));
+        Stream.generate(() -> item(chance))
+            .limit(ITEMS_PER_KB * sizeBytes / VALUE_BYTES)
+            .collect(Collectors.joining(","));
     StringBuilder json = new StringBuilder(START).repeat('0', TIME_DIGITS);
     json.append(
         "\",\"id\":\"%s\",\"items\":[%s],\"note\":\""
             .formatted(new UUID(chance.nextLong(), chance.nextLong()), items));
-    while (json.length() < VALUE_BYTES) {
+    while (json.length() < sizeBytes) {
       json.append(word(chance)).append(' ');
     }
-    return bytes(json.substring(0, VALUE_BYTES - 2) + "\"}");
+    return bytes(json.substring(0, sizeBytes - 2) + "\"}");
   }
 
   private static String item(SplittableRandom chance) {

@@ -24,7 +24,7 @@ public final class SteadyClients implements AutoCloseable {
   private final String topic;
   private final List<KafkaProducer<byte[], byte[]>> producers;
   private final List<ReadingGroup> groups;
-  private final JsonRecords records = new JsonRecords();
+  private final JsonRecords records;
   private final Tally sent = new Tally();
   private final Tally answered = new Tally();
   private final Recorder ackNanos = new Recorder(3);
@@ -45,7 +45,13 @@ public final class SteadyClients implements AutoCloseable {
 
   /** Creates the topic and the clients. */
   public SteadyClients(Endpoint endpoint, String topic, int replicas, Traffic traffic) {
+    this(endpoint, topic, replicas, traffic, new JsonRecords());
+  }
+
+  public SteadyClients(
+      Endpoint endpoint, String topic, int replicas, Traffic traffic, JsonRecords records) {
     this.topic = topic;
+    this.records = records;
     endpoint.create(new NewTopic(topic, traffic.partitions(), (short) replicas));
     producers =
         Stream.generate(() -> endpoint.producer(traffic.producerSettings()))

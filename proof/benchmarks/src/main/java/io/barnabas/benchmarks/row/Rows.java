@@ -3,6 +3,7 @@ package io.barnabas.benchmarks.row;
 import io.barnabas.benchmarks.report.Metric;
 import io.barnabas.benchmarks.row.ProduceRow.Shape;
 import io.barnabas.benchmarks.row.ProduceRow.Spread;
+import io.barnabas.benchmarks.server.CloudVolume;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
  * @param coldGigabytes how much cold data is read, or removed by retention
  * @param restartGigabytes how much is in the logs of a killed broker
  */
-public record Rows(int coldGigabytes, int restartGigabytes) {
+public record Rows(int coldGigabytes, int restartGigabytes, CloudVolume.Kind volumes) {
   private static final int BATCH_RECORDS = 160;
   private static final int SMALL_RECORDS = 10;
 
@@ -143,6 +144,11 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
   public static final Row BEYOND_MEMORY =
       new BeyondMemoryRow(produce("beyond-memory", Metric.BEYOND, LARGE));
 
+  /** Whether a row runs on a stand-in for a cloud volume. */
+  public static boolean isCapped(Row row) {
+    return row instanceof CappedRow;
+  }
+
   /** What runs when nothing is named. */
   public List<Row> everyday() {
     return EVERYDAY;
@@ -198,7 +204,6 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             new RestartRow("restart-2000", 2000, 0, false),
             new ClusterRow(),
             new ReplicatedLatencyRow(),
-            new CappedRow(),
             new TieredReadRow(),
             new TieredProduceRow(
                 produce(
@@ -228,6 +233,7 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             SteadyRows.OWN_BROKERS,
             SteadyRows.HALVES,
             FootprintRow.ALL,
+            CappedRow.all(volumes),
             List.of(CLIENTS, BEYOND_MEMORY),
             restarts)
         .flatMap(List::stream)

@@ -11,12 +11,12 @@ import java.util.concurrent.locks.LockSupport;
 
 /** A temporary cgroup (v1) below this process's own, which limits a broker as a container does. */
 public final class ChildCgroup implements AutoCloseable {
-  static final String PROCESSES = "cgroup.procs";
+  private static final String PROCESSES = "cgroup.procs";
 
   private final Path group;
   private final Thread endWithJvm = new Thread(this::remove);
 
-  ChildCgroup(String controller) throws IOException {
+  private ChildCgroup(String controller) throws IOException {
     Path parent =
         parent(controller)
             .orElseThrow(
@@ -36,7 +36,7 @@ public final class ChildCgroup implements AutoCloseable {
     return container;
   }
 
-  static Optional<Path> parent(String controller) throws IOException {
+  private static Optional<Path> parent(String controller) throws IOException {
     String field = ":" + controller + ":";
     return Files.readAllLines(Path.of("/proc/self/cgroup")).stream()
         .filter(line -> line.contains(field))
@@ -45,7 +45,7 @@ public final class ChildCgroup implements AutoCloseable {
         .findFirst();
   }
 
-  Path file(String name) {
+  private Path file(String name) {
     return group.resolve(name);
   }
 

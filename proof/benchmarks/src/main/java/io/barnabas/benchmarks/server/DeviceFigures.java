@@ -31,7 +31,7 @@ public record DeviceFigures(long writes, long writtenBytes) {
   }
 
   /** The device's folder under /sys, which may not exist. */
-  static Path deviceOf(Path folder) throws IOException {
+  private static Path deviceOf(Path folder) throws IOException {
     long device = (Long) Files.getAttribute(folder, "unix:dev");
     long major = (device >> 8) & 0xfff;
     long minor = (device & 0xff) | ((device >> 12) & 0xfff00);

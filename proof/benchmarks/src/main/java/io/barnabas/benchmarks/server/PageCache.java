@@ -1,6 +1,7 @@
 package io.barnabas.benchmarks.server;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -27,5 +28,13 @@ public final class PageCache {
             "status=none",
             ";"),
         folder.resolve("forget.out"));
+  }
+
+  /** The bytes that the kernel has yet to write, on all devices. */
+  public static long dirtyBytes() throws IOException {
+    return Files.readAllLines(Path.of("/proc/meminfo")).stream()
+        .filter(it -> it.startsWith("Dirty:") || it.startsWith("Writeback:"))
+        .mapToLong(it -> 1024 * Long.parseLong(it.replaceAll("\\D", "")))
+        .sum();
   }
 }
