@@ -49,7 +49,7 @@ public final class BrokerLives {
     this.population = population;
     this.settings = Map.copyOf(settings);
     this.flaw = flaw;
-    volume = world.newVolume(ROOT);
+    volume = NodeVolumes.create(world, ROOT);
     chance = world.randomness().fork();
   }
 

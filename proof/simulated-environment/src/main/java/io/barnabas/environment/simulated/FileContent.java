@@ -12,6 +12,7 @@ final class FileContent {
   private ByteStore current = new ByteStore();
   private ByteStore durable = new ByteStore();
   private final List<Change> unsynced = new ArrayList<>();
+  final CachedPages pages = new CachedPages();
   private boolean hasWriteBackError;
   private int openCount;
 
@@ -25,6 +26,7 @@ final class FileContent {
 
   void write(long position, byte[] bytes) {
     change(new Write(position, bytes));
+    pages.write(position, bytes.length);
   }
 
   void cut(long size) {
@@ -66,6 +68,7 @@ final class FileContent {
   /** Clean pages leave the cache. So does the inode of a clean, closed file, with its error. */
   void evict(boolean keepsSize) {
     int size = current.size();
+    pages.evict(size);
     current = durable.copy();
     unsynced.forEach(change -> change.applyTo(current));
     current.cut(size);
@@ -73,6 +76,10 @@ final class FileContent {
       current.write(size, new byte[0], 0, 0);
     }
     hasWriteBackError &= openCount > 0 || !unsynced.isEmpty();
+  }
+
+  boolean hasUnsyncedSize() {
+    return current.size() != durable.size();
   }
 
   boolean isSynced() {
@@ -115,6 +122,7 @@ final class FileContent {
     unsynced.clear();
     hasWriteBackError = false;
     openCount = 0;
+    pages.crash(durable.size());
     current = durable.copy();
   }
 

@@ -88,7 +88,7 @@ public final class SimulatedProcess {
 
   /** The time as the running code sees it, which slow syncs put ahead of the world's. */
   long nowNs() {
-    return world.nowNs() + volume.syncWaitNs();
+    return world.nowNs() + volume.device.waitedNs();
   }
 
   /** When it goes on. */

@@ -35,6 +35,7 @@ public final class SimulatedVolume implements Volume {
   private final Trace trace;
   private final LongSupplier nowNs;
   private final TreeSet<Path> locks = new TreeSet<>();
+  final SimulatedDevice device = new SimulatedDevice(this::nowNs);
   private FaultPlan faults = FaultPlan.NONE;
   private long capacityBytes = Long.MAX_VALUE;
   private long operations;
@@ -43,7 +44,7 @@ public final class SimulatedVolume implements Volume {
   private boolean crashed;
   private boolean hung;
   private long syncNs;
-  private long syncWaitNs;
+
   private @Nullable LanePool working;
   private final Map<Path, Long> folderSyncNs = new TreeMap<>();
   private final Map<Path, List<Runnable>> hungFolders = new TreeMap<>();
@@ -113,21 +114,22 @@ public final class SimulatedVolume implements Volume {
     syncNs = durationNs;
   }
 
-  /** Does a lane's work, and returns how long its syncs take. */
+  /**
+   * From now on, syncs, write-back and reads of evicted pages queue for a device with these caps.
+   */
+  @Internal
+  public void cap(DiskCaps caps) {
+    device.cap(caps);
+  }
+
+  /** Does a lane's work, and returns how long it waits for the device. */
   long timeSyncs(LanePool pool, Runnable work) {
     working = pool;
     try {
-      work.run();
-      return syncWaitNs;
+      return device.time(work);
     } finally {
       working = null;
-      syncWaitNs = 0;
     }
-  }
-
-  /** How far the running work is ahead of the world's time; 0 outside a lane. */
-  long syncWaitNs() {
-    return syncWaitNs;
   }
 
   /** Does a lane's work now, or when the volume no longer hangs. */
@@ -375,6 +377,7 @@ public final class SimulatedVolume implements Volume {
   public void syncDirectory(Path folder) throws IOException {
     if (begin(Kind.SYNC_FOLDER, folder) == Fault.NONE) {
       tree.syncFolder(folder);
+      device.transfer(BLOCK_BYTES);
     }
   }
 
@@ -408,8 +411,8 @@ public final class SimulatedVolume implements Volume {
     operations++;
     touch(path);
     if (working != null && (kind == Kind.SYNC || kind == Kind.SYNC_FOLDER)) {
-      syncWaitNs += syncNs;
-      folderSyncNs.forEach((folder, ns) -> syncWaitNs += isOn(folder, path) ? ns : 0);
+      device.delay(syncNs);
+      folderSyncNs.forEach((folder, ns) -> device.delay(isOn(folder, path) ? ns : 0));
     }
     trace.note(nowNs.getAsLong(), kind.name(), path.hashCode());
     Fault fault = faults.at(new Operation(operations, kind, path));

@@ -1,5 +1,6 @@
 package io.barnabas.environment.simulated;
 
+import io.barnabas.environment.FileCache;
 import io.barnabas.environment.Owners;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
@@ -49,7 +50,24 @@ final class SimulatedVolumeFile implements VolumeFile {
   public int read(ByteBuffer target, long position) throws IOException {
     checkOpen();
     volume.begin(Kind.READ, path);
-    return content.read(target, position);
+    int sizeBytes = content.read(target, position);
+    volume.device.transfer(content.pages.load(position, sizeBytes));
+    return sizeBytes;
+  }
+
+  @Override
+  public boolean isInMemory(long position, int sizeBytes) {
+    return !volume.device.isCapped() || content.pages.isCached(position, sizeBytes);
+  }
+
+  @Override
+  public FileCache cache() {
+    return new FileCache() {
+      @Override
+      public void startWriteBack(long position, long sizeBytes) {
+        content.pages.writeBack(volume.device, position, sizeBytes);
+      }
+    };
   }
 
   @Override
@@ -107,6 +125,7 @@ final class SimulatedVolumeFile implements VolumeFile {
     checkOpen();
     try {
       if (volume.begin(Kind.SYNC, path) == Fault.NONE) {
+        awaitDevice();
         content.sync();
       }
     } catch (IOException e) {
@@ -117,6 +136,14 @@ final class SimulatedVolumeFile implements VolumeFile {
     }
     if (content.takeWriteBackError()) {
       throw new IOException("Input/output error in write-back: " + path);
+    }
+  }
+
+  /** A new size takes a second request, to the file system's own journal. */
+  private void awaitDevice() {
+    volume.device.awaitTime(content.pages.writeBack(volume.device, 0, content.size()));
+    if (content.hasUnsyncedSize()) {
+      volume.device.transfer(Volume.BLOCK_BYTES);
     }
   }
 

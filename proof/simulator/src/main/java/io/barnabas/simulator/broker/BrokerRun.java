@@ -9,6 +9,7 @@ import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.simulator.BrokerLife;
+import io.barnabas.simulator.NodeVolumes;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Simulation.Outcome;
 import io.barnabas.simulator.SureEnd;
@@ -42,7 +43,7 @@ final class BrokerRun {
     this.flaw = flaw;
     world = new SimulatedWorld(seed);
     patience = new Patience(world, watch, LIMIT);
-    volume = world.newVolume(ROOT);
+    volume = NodeVolumes.create(world, ROOT);
     chance = world.randomness().fork();
     workload = new Workload(world, watch);
     auditor = workload.newClient();

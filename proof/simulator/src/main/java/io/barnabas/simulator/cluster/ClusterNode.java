@@ -12,6 +12,7 @@ import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.simulator.NodeVolumes;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.Watch;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ final class ClusterNode {
     this.onImage = onImage;
     this.bucket = bucket;
     this.chance = world.randomness().fork();
-    this.volume = world.newVolume(ROOT);
+    this.volume = NodeVolumes.create(world, ROOT);
   }
 
   /** One run of the program. */

@@ -8,6 +8,7 @@ import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.simulator.DiskFaults;
 import io.barnabas.simulator.LifeJournal;
+import io.barnabas.simulator.NodeVolumes;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Simulation.Outcome;
 import io.barnabas.simulator.Watch;
@@ -36,7 +37,7 @@ final class CompactionRun {
     this.flaw = flaw;
     world = new SimulatedWorld(seed);
     patience = new Patience(world, watch, LIMIT_NS);
-    volume = world.newVolume(ROOT);
+    volume = NodeVolumes.create(world, ROOT);
     chance = world.randomness().fork();
     partition = new CompactedPartition(ROOT, chance);
   }

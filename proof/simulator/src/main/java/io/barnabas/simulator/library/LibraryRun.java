@@ -13,6 +13,7 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.simulator.BrokerLife;
+import io.barnabas.simulator.NodeVolumes;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Simulation.Outcome;
 import io.barnabas.simulator.Watch;
@@ -45,7 +46,7 @@ final class LibraryRun {
     world = new SimulatedWorld(seed);
     chance = world.randomness().fork();
     patience = new Patience(world, watch, LIMIT);
-    volume = world.newVolume(ROOT);
+    volume = NodeVolumes.create(world, ROOT);
     SimulatedProcess client = world.start(world.newVolume(Path.of("/client")), 1);
     Shard shard = client.shards().getFirst();
     Retries retries = new Retries(shard, 10, 200);

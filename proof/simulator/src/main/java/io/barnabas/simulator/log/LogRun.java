@@ -8,6 +8,7 @@ import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.simulator.DiskFaults;
 import io.barnabas.simulator.LifeJournal;
+import io.barnabas.simulator.NodeVolumes;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Simulation.Outcome;
 import io.barnabas.simulator.SureEnd;
@@ -49,7 +50,7 @@ final class LogRun {
     this.flaw = flaw;
     world = new SimulatedWorld(seed);
     patience = new Patience(world, watch, LIMIT);
-    volume = world.newVolume(ROOT);
+    volume = NodeVolumes.create(world, ROOT);
     chance = world.randomness().fork();
     int count = 1 + chance.nextInt(3);
     for (int number = 0; number < count; number++) {

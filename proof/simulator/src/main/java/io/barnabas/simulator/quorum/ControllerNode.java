@@ -22,6 +22,7 @@ import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.quorum.QuorumMember;
 import io.barnabas.quorum.QuorumStore;
+import io.barnabas.simulator.NodeVolumes;
 import io.barnabas.simulator.Watch;
 import java.nio.file.Path;
 import java.util.Map;
@@ -51,7 +52,7 @@ final class ControllerNode {
     this.history = history;
     this.watch = watch;
     this.config = config(id, voters);
-    this.volume = world.newVolume(ROOT);
+    this.volume = NodeVolumes.create(world, ROOT);
   }
 
   private static BrokerConfig config(int id, int voters) {

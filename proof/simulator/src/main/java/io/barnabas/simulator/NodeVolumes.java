@@ -1,0 +1,27 @@
+package io.barnabas.simulator;
+
+import io.barnabas.environment.simulated.DiskCaps;
+import io.barnabas.environment.simulated.SimulatedVolume;
+import io.barnabas.environment.simulated.SimulatedWorld;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Creates the volumes of simulated nodes. With {@code -Dcapped=true} they are cloud volumes. */
+public final class NodeVolumes {
+  /** Simulations write little, so only the last of these is ever short of bytes. */
+  private static final List<DiskCaps> CAPS =
+      List.of(
+          new DiskCaps(125_000_000, 3_000, 1_000_000),
+          new DiskCaps(100_000_000, 500, 3_000_000),
+          new DiskCaps(4_000_000, 3_000, 1_000_000));
+
+  private NodeVolumes() {}
+
+  public static SimulatedVolume create(SimulatedWorld world, Path root) {
+    SimulatedVolume volume = world.newVolume(root);
+    if (Boolean.getBoolean("capped")) {
+      volume.cap(CAPS.get(world.randomness().nextInt(CAPS.size())));
+    }
+    return volume;
+  }
+}
