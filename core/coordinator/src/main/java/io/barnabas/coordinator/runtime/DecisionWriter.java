@@ -199,8 +199,8 @@ final class DecisionWriter {
   /** Else what was decided rests on a state that is not what the log says. */
   private void requireKnownLog() {
     if (last() == null && coordinatorLog.committedOffset() > knownEnd) {
-      log.error(
-          "{} has records behind {} that are not of its coordinator, which loads again",
+      log.warn(
+          "Reloading the coordinator of {}: it has not applied the committed records from offset {} on. This is expected after a failed write",
           coordinatorLog.name(),
           knownEnd);
       onDiverged.run();
