@@ -71,10 +71,10 @@ final class PackWriter implements Packs {
    * Starts the packs of a restore point, and checks that earlier packs still exist. The check costs
    * one listing per point on average.
    */
-  CompletionStage<Void> begin(long pointNumber) {
+  CompletionStage<Void> begin(long pointNumber, boolean listsAll) {
     number = pointNumber;
     readBack();
-    if (intact.isEmpty() || ++checks % (1 + intact.size() / 100) != 0) {
+    if (intact.isEmpty() || (!listsAll && ++checks % (1 + intact.size() / 100) != 0)) {
       return Stages.done();
     }
     TreeMap<String, Attempt> sought = new TreeMap<>();

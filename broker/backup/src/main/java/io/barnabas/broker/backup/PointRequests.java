@@ -51,6 +51,7 @@ public final class PointRequests {
 
   // A ticket is the ordinal of a point among those that this process has begun.
   private long wantedTicket;
+  private long listingTicket;
   private long begunTicket;
   private long endedTicket;
   private PointResponse lastResult = new PointResponse();
@@ -88,29 +89,39 @@ public final class PointRequests {
 
   private CompletionStage<PointResponse> serve(PointRequest request) {
     return request.timeoutMs() > 0
-        ? take(request.timeoutMs(), () -> true)
-        : completedStage(poll(request.ticket()));
+        ? take(request.timeoutMs(), true, () -> true)
+        : completedStage(poll(request));
   }
 
   /** Waits for a point whose cut is later than this call. A failure is reported in the result. */
   CompletionStage<PointResponse> take(long timeoutMs, BooleanSupplier isNeeded) {
+    return take(timeoutMs, false, isNeeded);
+  }
+
+  /**
+   * @param listsAll whether to check that earlier uploads still exist, for which a shutdown has no
+   *     time
+   */
+  private CompletionStage<PointResponse> take(
+      long timeoutMs, boolean listsAll, BooleanSupplier isNeeded) {
     long endNs = home.clock().monotonicNs() + timeoutMs * 1_000_000;
     BooleanSupplier mayWait = () -> isNeeded.getAsBoolean() && home.clock().monotonicNs() < endNs;
     List<Integer> candidates = new ArrayList<>(Backup.members(current.controller().image()));
     candidates.add(current.nodeId());
-    return Stages.first(candidates.iterator(), it -> takeAt(it, mayWait))
+    return Stages.first(candidates.iterator(), it -> takeAt(it, listsAll, mayWait))
         .thenApply(Optional::orElseThrow);
   }
 
   /** Completes with empty if the broker is unreachable, or does not know the request. */
-  private CompletionStage<Optional<PointResponse>> takeAt(int broker, BooleanSupplier mayWait) {
+  private CompletionStage<Optional<PointResponse>> takeAt(
+      int broker, boolean listsAll, BooleanSupplier mayWait) {
     var last = new AtomicReference<>(Optional.of(new PointResponse()));
     LongSupplier ticket =
         () -> Objects.requireNonNull(last.get()).map(it -> it.ticket()).orElse(0L);
     return Stages.repeat(
             home,
             () ->
-                pollAt(broker, ticket.getAsLong())
+                pollAt(broker, new PointRequest().ticket(ticket.getAsLong()).listsAll(listsAll))
                     .thenAccept(last::set)
                     .thenCompose(
                         _ ->
@@ -120,27 +131,31 @@ public final class PointRequests {
         .thenApply(_ -> Objects.requireNonNull(last.get()));
   }
 
-  private CompletionStage<Optional<PointResponse>> pollAt(int broker, long ticket) {
+  private CompletionStage<Optional<PointResponse>> pollAt(int broker, PointRequest request) {
     if (broker == current.nodeId()) {
-      return completedStage(Optional.of(poll(ticket)));
+      return completedStage(Optional.of(poll(request)));
     }
     CompletionStage<Optional<PointResponse>> response =
         brokers
-            .ask(broker, encode(new PointRequest().ticket(ticket)))
+            .ask(broker, encode(request))
             .thenApply(PointRequests::resultIn)
             .exceptionally(recovery(_ -> Optional.empty()));
     return within(home, RESPONSE_TIMEOUT_MS, response, Optional.empty());
   }
 
-  private PointResponse poll(long previousTicket) {
+  private PointResponse poll(PointRequest request) {
     if (points == null) {
       return failed(
           "broker " + current.nodeId() + " lacks remote.backup.enable=true, or is still starting");
     }
     // A higher ticket dates from before a restart of this broker.
-    long ticket = previousTicket <= 0 ? begunTicket + 1 : Math.min(previousTicket, begunTicket + 1);
+    long ticket =
+        request.ticket() <= 0 ? begunTicket + 1 : Math.min(request.ticket(), begunTicket + 1);
     if (ticket <= endedTicket) {
       return lastResult;
+    }
+    if (request.listsAll()) {
+      listingTicket = Math.max(listingTicket, ticket);
     }
     if (ticket > wantedTicket) {
       wantedTicket = ticket;
@@ -156,6 +171,11 @@ public final class PointRequests {
   /** From now on, a request wakes the task that takes the points. */
   void start(Task task) {
     points = task;
+  }
+
+  /** Whether the running point must check that the bucket has all its objects. */
+  boolean needListing() {
+    return listingTicket >= begunTicket;
   }
 
   boolean areWaiting() {

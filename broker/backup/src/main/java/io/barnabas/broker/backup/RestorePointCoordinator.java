@@ -127,8 +127,9 @@ final class RestorePointCoordinator {
   }
 
   private CompletionStage<Void> take(Step step, long value) {
+    String text = step == Step.SAVE && requests.needListing() ? Request.LIST_ALL : "";
     return Stages.all(
-        List.copyOf(members.keySet()), it -> take(it, new Request(step, id, value, "")));
+        List.copyOf(members.keySet()), it -> take(it, new Request(step, id, value, text)));
   }
 
   private CompletionStage<Void> take(int broker, Request request) {

@@ -93,7 +93,10 @@ final class RestorePointParticipant {
           case GROUPS, RECORDS -> note(step).thenApply(_ -> done());
           case RELEASE -> note(step).thenCombine(release(), (_, released) -> released);
           case SAVE -> {
-            saving = isRepeated ? saving : save(request.value());
+            saving =
+                isRepeated
+                    ? saving
+                    : save(request.value(), request.text().equals(Request.LIST_ALL));
             yield within(home, POLL_MS, saving, response(false, List.of(), List.of()));
           }
           case PREPARE, END -> {
@@ -206,17 +209,19 @@ final class RestorePointParticipant {
     return within(home, POLL_MS, outcome, failed.apply("its coordinator can't commit"));
   }
 
-  private CompletionStage<Response> save(long pointNumber) {
+  private CompletionStage<Response> save(long pointNumber, boolean listsAll) {
     long id = cutId;
     return current
         .generation()
         .thenCompose(
             generation ->
-                packs.begin(pointNumber).thenApply(_ -> new LogCut.Order(generation, packs)))
+                packs
+                    .begin(pointNumber, listsAll)
+                    .thenApply(_ -> new LogCut.Order(generation, packs)))
         .thenCompose(
             order ->
                 id == cutId
-                    ? askShards(it -> it.save(order, pointNumber))
+                    ? askShards(it -> it.save(order, pointNumber, listsAll))
                     : completedStage(List.<List<Outcome>>of()))
         .thenCompose(all -> packs.flush().thenApply(_ -> stored(all)));
   }

@@ -69,9 +69,12 @@ final class RestorePointProtocol {
    *
    * @param value for SAVE, the restore point's number; for END, the time of the newest complete
    *     point
-   * @param text for END, why this point is not complete
+   * @param text for SAVE, {@link #LIST_ALL} or empty; for END, why this point is not complete
    */
   record Request(Step step, long cutId, long value, String text) {
+    /** Asks for a check that the bucket has all objects. Releases before 0.6.0 ignore it. */
+    static final String LIST_ALL = "list-all";
+
     WriteTxnMarkersRequest encode() {
       var data = new CutRequest().step(step.name()).cutId(cutId).value(value).text(onWire(text));
       return new WriteTxnMarkersRequest().unknownTaggedFields(field(TAG, data));

@@ -54,11 +54,14 @@ final class ShardRestorePoint {
    * Saves the partitions with the least unsaved data first, so that a backlog does not keep other
    * partitions out of the restore point.
    */
-  CompletionStage<List<Outcome>> save(LogCut.Order order, long pointNumber) {
+  CompletionStage<List<Outcome>> save(LogCut.Order order, long pointNumber, boolean listsAll) {
     List<LogCut> stored = cuts.stream().filter(LogCut::hasObjects).toList();
     int period = Math.clamp(stored.size(), 1, POINTS_PER_CHECK);
     for (int i = (int) (pointNumber % period); i < stored.size(); i += period) {
       stored.get(i).checkObjects();
+    }
+    if (listsAll) {
+      stored.forEach(LogCut::listAllObjects);
     }
     cuts.forEach(it -> it.allow(order));
     List<LogCut> bySize =

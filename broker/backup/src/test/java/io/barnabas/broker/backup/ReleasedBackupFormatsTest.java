@@ -171,7 +171,7 @@ class ReleasedBackupFormatsTest {
   void aPack() {
     ShardStore bucket = connect();
     PackWriter packs = new PackWriter(bucket);
-    node.await(packs.begin(1));
+    node.await(packs.begin(1, false));
     SavedLog.Piece first = node.await(packs.add(bucket.shard(), bytes("0a0b"), 4));
     SavedLog.Piece second = node.await(packs.add(bucket.shard(), bytes("0c0d0e"), 5));
     node.await(packs.flush());

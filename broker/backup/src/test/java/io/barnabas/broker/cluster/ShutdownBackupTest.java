@@ -137,6 +137,46 @@ class ShutdownBackupTest {
     return PointRequests.resultIn(response).orElseThrow();
   }
 
+  /** Uploads more partitions than an ordinary point checks, and deletes their records' objects. */
+  private List<String> loseObjects(Map<String, String> configs) {
+    start(1);
+    new Topics(topic.cluster.connect(1)).create("wide", 24, configs);
+    topic.pass(1);
+    for (int node = 1; node <= 4; node++) {
+      Topics client = new Topics(topic.cluster.connect(node));
+      for (int i = 0; i < 24 * 3; i++) {
+        client.produce("wide", i / 3, Topics.batch(400_000));
+      }
+    }
+    assertThat(request(2, 30_000).trouble()).isEmpty();
+    topic.pass(60);
+    List<String> lost =
+        topic.cluster.bucket().content().keySet().stream()
+            .filter(it -> it.contains("/wide-") && it.endsWith(".log"))
+            .toList();
+    assertThat(lost).hasSizeGreaterThanOrEqualTo(24);
+    lost.forEach(topic.cluster.bucket()::remove);
+    return lost;
+  }
+
+  @Test
+  void theCommandUploadsAllLostObjectsAgain() {
+    List<String> lost = loseObjects(Map.of("retention.ms", "-1"));
+
+    assertThat(request(2, 30_000).trouble()).isEmpty();
+    assertThat(topic.cluster.bucket().content().keySet()).containsAll(lost);
+  }
+
+  @Test
+  void theCommandFailsIfLostObjectsHaveNoLocalCopy() {
+    settings.put("remote.log.storage.system.enable", "true");
+    settings.put("log.retention.check.interval.ms", "1000");
+    loseObjects(
+        Map.of("retention.ms", "-1", "remote.storage.enable", "true", "local.retention.ms", "1"));
+
+    assertThat(request(2, 30_000).trouble()).contains("wide-", "exist only in the bucket");
+  }
+
   static Stream<Arguments> stopsOfAll() {
     return Stream.of(0, 400)
         .flatMap(

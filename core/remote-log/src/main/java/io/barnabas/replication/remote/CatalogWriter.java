@@ -98,6 +98,9 @@ final class CatalogWriter {
       cut.checksObjects = false;
       return repair.run().thenApply(_ -> true);
     }
+    if (cut.unlistedOffset < head().endOffset()) {
+      return repair.listFor(cut).thenApply(_ -> true);
+    }
     backup.plan(cut, order.packs());
     return update(due, isWanted)
         .thenCompose(

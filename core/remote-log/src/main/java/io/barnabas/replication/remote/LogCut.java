@@ -1,5 +1,6 @@
 package io.barnabas.replication.remote;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Timers;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
@@ -34,6 +35,10 @@ public final class LogCut {
   @Nullable Order order;
   boolean isStarted;
   boolean checksObjects;
+
+  /** The objects from this offset on must be found in the bucket before the log is saved. */
+  long unlistedOffset = Long.MAX_VALUE;
+
   private boolean isAwaited;
   private boolean isOverrun;
 
@@ -88,6 +93,12 @@ public final class LogCut {
   /** Requests a check of some of the catalog's objects, which uploads missing ones again. */
   public void checkObjects() {
     checksObjects = true;
+  }
+
+  /** Requests a listing of all objects. The save fails if a missing one has no local copy. */
+  @Internal
+  public void listAllObjects() {
+    unlistedOffset = 0;
   }
 
   /** Allows saving. From now on, a waiting deletion starts the save ahead of other logs. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -60,10 +61,28 @@ final class ObjectRepair {
   }
 
   CompletionStage<Void> run() {
+    nextOffset = nextOffset >= log.summary().head().endOffset() ? 0 : nextOffset;
+    return check(this::readBack);
+  }
+
+  /** Lists the next range of a cut's unlisted objects, and reads no records back. */
+  CompletionStage<Void> listFor(LogCut cut) {
+    nextOffset = cut.unlistedOffset;
+    return check(
+        scan -> {
+          boolean hasMore =
+              nextOffset > cut.unlistedOffset && nextOffset < scan.catalog().endOffset();
+          cut.unlistedOffset = hasMore ? nextOffset : Long.MAX_VALUE;
+          trouble().filter(_ -> !hasMore).ifPresent(cut::giveUp);
+          return Stages.done();
+        });
+  }
+
+  private CompletionStage<Void> check(Function<CatalogScan, CompletionStage<Void>> afterListing) {
     Catalog head = log.summary().head();
-    nextOffset = nextOffset >= head.endOffset() ? 0 : nextOffset;
     CompletionStage<Catalog> catalog = log.objects().catalog(head.author().attempt());
-    return ObjectStoreException.ifLost(catalog.thenCompose(this::check), _ -> replace(head));
+    return ObjectStoreException.ifLost(
+        catalog.thenCompose(this::list).thenCompose(afterListing), _ -> replace(head));
   }
 
   /**
@@ -78,7 +97,7 @@ final class ObjectRepair {
         : log.catalog().thenCompose(it -> log.remote().store().put(key, it.encode()));
   }
 
-  private CompletionStage<Void> check(Catalog catalog) {
+  private CompletionStage<CatalogScan> list(Catalog catalog) {
     CatalogScan scan = new CatalogScan(log.remote().shard(), log.objects(), catalog);
     long from = Math.max(nextOffset, catalog.startOffset());
     CompletionStage<List<Extent>> incomplete =
@@ -96,7 +115,7 @@ final class ObjectRepair {
     return ObjectStoreException.ifLost(incomplete, _ -> completedStage(page.get()))
         .thenCompose(found -> Stages.each(scan.shard(), found, 1, it -> onMissing(scan, it)))
         .thenCompose(_ -> recheck())
-        .thenCompose(_ -> readBack(scan));
+        .thenApply(_ -> scan);
   }
 
   private CompletionStage<Void> onMissing(CatalogScan scan, Extent extent) {
