@@ -4,6 +4,7 @@ import io.barnabas.benchmarks.scale.Node;
 import io.barnabas.benchmarks.server.Certificates;
 import io.barnabas.client.Barnabas;
 import io.barnabas.client.ClientProperties;
+import io.barnabas.environment.task.Defects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -254,6 +255,32 @@ final class Deployment implements AutoCloseable {
         name,
         "--config",
         "bootstrap.servers=" + source);
+  }
+
+  /**
+   * Rehearses before it takes a restore point, which would replace objects that expired too early.
+   */
+  void requireRestorable() throws InterruptedException {
+    String tool = home + "/bin/barnabas";
+    try {
+      Node.run(tool, "restore", "--config", node(0).folder() + "/server.properties", "--rehearse");
+      Node.run(tool, "backup", "--bootstrap-server", node(0).address());
+    } catch (IOException e) {
+      throw new AssertionError("The backup is not usable", e);
+    }
+  }
+
+  /** Clients retry, so an unexpected exception in a node may show only in its log. */
+  void requireNoDefects() throws IOException {
+    for (Node node : nodes) {
+      try (var logs = Files.newDirectoryStream(node.folder(), "server.log*")) {
+        for (Path log : logs) {
+          for (String line : Files.readAllLines(log)) {
+            Ledger.require(!line.contains(Defects.LOG_PREFIX), line);
+          }
+        }
+      }
+    }
   }
 
   /** Kills the nodes, and keeps their logs. */

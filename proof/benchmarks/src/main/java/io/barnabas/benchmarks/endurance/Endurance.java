@@ -80,6 +80,8 @@ public final class Endurance implements Callable<Integer> {
       workload.drain();
       Ledger.require(
           cluster.node(Deployment.RESTARTED_ID).isAlive(), "The restarted node has exited");
+      cluster.requireRestorable();
+      cluster.requireNoDefects();
     } catch (AssertionError e) {
       System.out.println(
           "FAILED: " + e.getMessage() + (e.getCause() == null ? "" : ": " + e.getCause()));

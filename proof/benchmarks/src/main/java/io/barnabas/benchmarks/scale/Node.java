@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /** A broker launched by the start script. Closing it kills the process and deletes the data. */
 public final class Node implements AutoCloseable {
   private static final double MB = 1 << 20;
+  private static final int STATUS_AFTER_SIGTERM = 143;
 
   private final String readyText;
   private final List<String> command;
@@ -158,7 +159,9 @@ public final class Node implements AutoCloseable {
   /** Restarts after a clean shutdown. */
   public void restart() throws IOException, InterruptedException {
     process.destroy();
-    process.waitFor();
+    if (process.waitFor() != STATUS_AFTER_SIGTERM) {
+      throw new AssertionError("A clean shutdown ended with status " + process.exitValue());
+    }
     process = launch();
     awaitReady();
   }
