@@ -25,6 +25,10 @@ final class CallActions {
     actions.remove(call);
   }
 
+  boolean isClosed() {
+    return closed;
+  }
+
   void onClosed() {
     closed = true;
     run();

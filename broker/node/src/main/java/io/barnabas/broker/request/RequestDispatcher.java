@@ -148,9 +148,20 @@ public final class RequestDispatcher implements FrameHandler {
     Q request = call.request();
     if (Listings.isOne(request)) {
       Listings.dropRepeats(request);
-      apis.turnsOf(api.key(), connection.shard()).add(call, () -> handle(api, call));
+      apis.turnsOf(api.key(), connection.shard()).add(call, () -> list(api, call));
       // Waiting for its turn does not count against a client's quota of request time.
       call.onHandled();
+    } else {
+      handle(api, call);
+    }
+  }
+
+  /**
+   * Clients that time out and retry would otherwise keep the heap full of lists that nobody reads.
+   */
+  private <Q extends Message> void list(ServedApi<Q> api, Call<Q> call) {
+    if (context.closeActions().isClosed()) {
+      call.answerNothing();
     } else {
       handle(api, call);
     }

@@ -119,6 +119,27 @@ class CallTest {
     assertThat(begun).hasSize(3);
   }
 
+  @Test
+  void theWaitingListingsOfAClosedConnectionAreDropped() {
+    List<Call<ListGroupsRequest>> begun = new ArrayList<>();
+    ApiTable apis =
+        new ApiTable(List.of(ServedApi.<ListGroupsRequest>of(ApiKey.LIST_GROUPS, begun::add)));
+    exchange.request = new ListGroupsRequest();
+    var dispatcher = new RequestDispatcher(apis, exchange, ALICE, new ShardMetrics(shard));
+    shard.execute(
+        () -> {
+          for (int i = 0; i < 3; i++) {
+            dispatcher.onFrame(exchange);
+          }
+          dispatcher.onClosed();
+          begun.getFirst().answer(new ListGroupsResponse());
+        });
+    world.runFor(100_000_000);
+
+    assertThat(begun).hasSize(1);
+    assertThat(exchange.completed).isEqualTo(2);
+  }
+
   /** A connection with one exchange, which notes how both end. */
   private final class OneExchange implements Exchange, Connection {
     private Message request = new MetadataRequest().topics(List.of());
