@@ -28,6 +28,7 @@ public final class History implements AutoCloseable {
   private final Tables tables;
   private final boolean isEmbedded;
   private @Nullable LagStore store;
+  private boolean hasRowTable;
   private long compactedWindowEndMs;
   private LagSampleFilter plateaus = LagSampleFilter.NONE;
 
@@ -82,6 +83,9 @@ public final class History implements AutoCloseable {
     plateaus = next;
     if (Tier.RECENT.windowEndMs(atMs) != compactedWindowEndMs) {
       store().compact(atMs, LagStore.MAX_BYTES);
+      if (hasRowTable) {
+        RowMigration.expire(database, tables, isEmbedded, atMs);
+      }
       compactedWindowEndMs = Tier.RECENT.windowEndMs(atMs);
     }
   }
@@ -90,7 +94,7 @@ public final class History implements AutoCloseable {
   private LagStore store() throws SQLException {
     if (store == null) {
       tables.createBlocks(database);
-      RowMigration.run(database, tables, isEmbedded);
+      hasRowTable = RowMigration.run(database, tables);
       store = new LagStore(database, tables);
     }
     return store;

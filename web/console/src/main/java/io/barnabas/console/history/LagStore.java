@@ -33,8 +33,12 @@ final class LagStore {
   static final long MAX_BYTES = 128_000_000;
 
   private static final Logger log = LoggerFactory.getLogger(LagStore.class);
-  private static final long KEPT_MS = TimeUnit.DAYS.toMillis(7);
+  static final long KEPT_MS = TimeUnit.DAYS.toMillis(7);
   private static final int SLOTS = 32;
+
+  /** An empty block here says that {@link RowMigration} has converted the rows up to its end. */
+  private static final int MARK_SLOT = -1;
+
   private static final String BY_KEY =
       " where end_ms = ? and slot = ? and window_ms = ? and bytes = ? and id = ?";
 
@@ -104,14 +108,25 @@ final class LagStore {
   private void insert(
       Tier tier, long endMs, SortedSet<String> groups, Function<String, List<LagPoint>> pointsOf)
       throws SQLException {
-    byte[] block = writer.write(tier, endMs, groups, pointsOf);
+    insert(tier, endMs, slotOf(groups.first()), writer.write(tier, endMs, groups, pointsOf));
+  }
+
+  private void insert(Tier tier, long endMs, int slot, byte[] block) throws SQLException {
     long id = ThreadLocalRandom.current().nextLong();
     try (PreparedStatement insert =
         database.prepareStatement("insert into " + table + " values (?, ?, ?, ?, ?, ?)")) {
-      new Key(endMs, slotOf(groups.first()), tier.windowMs, block.length, id).bind(insert);
+      new Key(endMs, slot, tier.windowMs, block.length, id).bind(insert);
       insert.setBytes(6, block);
       insert.executeUpdate();
     }
+  }
+
+  void markConverted(long endMs) throws SQLException {
+    insert(Tier.SAMPLE, endMs, MARK_SLOT, new byte[0]);
+  }
+
+  boolean isConverted(long endMs) throws SQLException {
+    return keys().stream().anyMatch(it -> it.slot() == MARK_SLOT && it.endMs() == endMs);
   }
 
   /** Returns a group's points in no order, from the blocks that end at {@code sinceMs} or later. */
@@ -148,7 +163,7 @@ final class LagStore {
     Map<Window, List<Key>> windows = new LinkedHashMap<>();
     for (Key key : keys()) {
       Tier tier = Tier.of(key.endMs(), nowMs);
-      if (tier != Tier.SAMPLE && key.endMs() >= nowMs - KEPT_MS) {
+      if (tier != Tier.SAMPLE && key.slot() != MARK_SLOT && key.endMs() >= nowMs - KEPT_MS) {
         Window window = new Window(tier, tier.windowEndMs(key.endMs()), key.slot());
         windows.computeIfAbsent(window, _ -> new ArrayList<>(1)).add(key);
       }

@@ -19,8 +19,9 @@ import java.util.TreeSet;
 /**
  * Converts the history of releases before 0.6.0, one row per partition and sample, to blocks.
  *
- * <p>Rows are deleted only after their blocks are committed, so an interrupted migration is simply
- * repeated. The empty table stays, because nodes of an earlier release may share the database.
+ * <p>The rows stay until all of them have expired, because an earlier release needs them after a
+ * rollback, or if it shares the database. The conversion is repeated if it was interrupted, or if
+ * such a release has added rows.
  */
 final class RowMigration {
   /** Bounds the heap. A page is extended to the end of its last sample. */
@@ -39,18 +40,40 @@ final class RowMigration {
     this.table = table;
   }
 
+  /** Returns whether the database has an earlier release's table. */
+  static boolean run(Connection database, Tables tables) throws SQLException {
+    boolean hasTable = Tables.has(database, tables.lag());
+    if (hasTable) {
+      new RowMigration(database, tables.lag()).copyTo(new LagStore(database, tables));
+    }
+    return hasTable;
+  }
+
   /**
+   * Deletes the rows once the newest has expired.
+   *
    * @param isEmbedded whether no other node uses the database
    */
-  static void run(Connection database, Tables tables, boolean isEmbedded) throws SQLException {
-    if (Tables.has(database, tables.lag())) {
-      new RowMigration(database, tables.lag()).moveTo(new LagStore(database, tables), isEmbedded);
+  static void expire(Connection database, Tables tables, boolean isEmbedded, long nowMs)
+      throws SQLException {
+    var rows = new RowMigration(database, tables.lag());
+    long beforeMs = nowMs - LagStore.KEPT_MS;
+    if (rows.newestMs().orElse(nowMs) < beforeMs) {
+      // H2 would hold all deleted rows in memory.
+      rows.execute(
+          isEmbedded
+              ? "truncate table " + rows.table
+              : "delete from " + rows.table + " where at < " + beforeMs);
     }
   }
 
-  private void moveTo(LagStore store, boolean isEmbedded) throws SQLException {
-    OptionalLong newest = number("select max(at) from " + table);
-    if (newest.isEmpty()) {
+  private OptionalLong newestMs() throws SQLException {
+    return number("select max(at) from " + table);
+  }
+
+  private void copyTo(LagStore store) throws SQLException {
+    OptionalLong newest = newestMs();
+    if (newest.isEmpty() || store.isConverted(newest.getAsLong())) {
       return;
     }
     long newestMs = newest.getAsLong();
@@ -63,14 +86,8 @@ final class RowMigration {
           Math.min(tier.windowEndMs(firstMs) - 1, timeOfRow(doneMs, PAGE_ROWS).orElse(newestMs));
       String page = " from " + table + " where at >= " + firstMs + " and at <= " + doneMs;
       store.append(tier, doneMs, samples(page));
-      if (!isEmbedded) {
-        execute("delete" + page);
-      }
     }
-    if (isEmbedded) {
-      // Deleting page by page would make H2 rewrite its indexes many times.
-      execute("truncate table " + table);
-    }
+    store.markConverted(newestMs);
   }
 
   private OptionalLong timeOfRow(long afterMs, int offset) throws SQLException {
