@@ -85,7 +85,7 @@ public final class ReadCheck {
             ? Math.min(MAX_COLD_STEP_BYTES, volume.meter().pieceBytes())
             : FileCache.MAX_READ_BYTES;
     var result = new SegmentCheck.Result(slice.position(), check.paths().baseOffset(), null);
-    long advised = slice.position() & -Volume.BLOCK_BYTES;
+    long advised = isCold ? firstMissing(file, slice.position(), end, stepBytes) : end;
     for (long at = -1;
         result.position() > at && result.position() < end && result.corruption() == null; ) {
       at = result.position();
@@ -102,17 +102,24 @@ public final class ReadCheck {
     return result;
   }
 
+  /** The previous read has often loaded the first step, which must not be counted twice. */
+  private static long firstMissing(VolumeFile file, long start, long end, int stepBytes) {
+    long at = start & -Volume.BLOCK_BYTES;
+    while (at + stepBytes < end && file.isInMemory(at, stepBytes)) {
+      at += stepBytes;
+    }
+    return at;
+  }
+
   /** Loads steps up to a position, and a little more for the batch there. Returns their end. */
   private long prefetch(VolumeFile file, long start, long neededEnd, int stepBytes)
       throws IOException {
     long at = start;
     for (; at < Math.min(check.fileBytes(), neededEnd + stepBytes / 2); at += stepBytes) {
       int sizeBytes = (int) Math.min(stepBytes, check.fileBytes() - at);
-      if (!file.isInMemory(at, sizeBytes)) {
-        file.cache().willRead(at, sizeBytes);
-        if (stepBytes < MAX_COLD_STEP_BYTES) {
-          file.peek(at + sizeBytes - 1, 1);
-        }
+      file.cache().willRead(at, sizeBytes);
+      if (stepBytes < MAX_COLD_STEP_BYTES) {
+        file.peek(at + sizeBytes - 1, 1);
       }
     }
     return at;

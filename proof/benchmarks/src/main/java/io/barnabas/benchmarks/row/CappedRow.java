@@ -18,7 +18,6 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -172,19 +171,17 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
     BrokerProcess broker = BrokerProcess.start(contestant(session), volume.folder());
     try {
       coldTopic(session).into(broker, volume.folder());
-      Files.write(
-          broker.folder().resolve("server.properties"),
-          List.of(
-              "",
-              "remote.log.storage.system.enable=true",
-              "remote.backup.enable=true",
-              "remote.backup.shutdown.timeout.ms=0",
-              "remote.storage.url=" + bucket.toUri(),
-              "remote.backup.key=" + Base64.getEncoder().encodeToString(new byte[32])),
-          StandardOpenOption.APPEND);
+      Contestant backedUp =
+          contestant(session)
+              .with(
+                  "remote.log.storage.system.enable=true",
+                  "remote.backup.enable=true",
+                  "remote.backup.shutdown.timeout.ms=0",
+                  "remote.storage.url=" + bucket.toUri(),
+                  "remote.backup.key=" + Base64.getEncoder().encodeToString(new byte[32]));
       PageCache.forget(broker.folder());
       volume.cap(load.caps());
-      broker = broker.restart();
+      broker = broker.restartAs(backedUp);
       measureOn(session.of(broker), volume);
     } finally {
       broker.close();

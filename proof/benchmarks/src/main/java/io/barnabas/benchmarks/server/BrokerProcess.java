@@ -72,6 +72,12 @@ public final class BrokerProcess implements AutoCloseable {
     return start(command, folder, address);
   }
 
+  /** A clean shutdown, then a start with other settings. */
+  public BrokerProcess restartAs(Contestant contestant) throws IOException {
+    stop();
+    return start(contestant.prepare(folder, address.getPort()), folder, address);
+  }
+
   /** SIGKILL, then a start on what is left. */
   public BrokerProcess crash() throws IOException {
     process.destroyForcibly();
