@@ -66,6 +66,13 @@ public final class Generator {
             SchemaReader.read(folder.resolve("ShutdownRequest.json")),
             SchemaReader.read(folder.resolve("ShutdownResponse.json")),
             SchemaReader.read(folder.resolve("RewindRequest.json"))));
+    writeAll(
+        "schedule",
+        List.of(
+            SchemaReader.read(folder.resolve("ScheduleStatusRequest.json")),
+            SchemaReader.read(folder.resolve("ScheduleStatusResponse.json")),
+            SchemaReader.read(folder.resolve("ScheduleDetailsRequest.json")),
+            SchemaReader.read(folder.resolve("ScheduleDetailsResponse.json"))));
   }
 
   private void writeApis(List<MessageSchema> messages) throws IOException {

@@ -144,8 +144,8 @@ public final class Barnabas implements AutoCloseable {
    * Has a message delivered to the schedule topic's target after a delay. Returns when it is
    * durable.
    *
-   * @param id by which the message can be cancelled, or null. It must be unique in the topic: a
-   *     pending message with the same id is replaced.
+   * @param id by which the message can be cancelled, or null. A pending message with the same key
+   *     and id is replaced; with {@code schedule.id.scope=topic}, one with any key.
    * @throws ClientException if it was not written, or the topic is no schedule topic
    */
   public RecordMetadata schedule(

@@ -10,4 +10,13 @@ public interface Clock {
 
   /** Nanoseconds since some fixed moment; never goes back. For durations and deadlines. */
   long monotonicNs();
+
+  /**
+   * A counter that grows by the time that the machine sleeps, during which {@link #monotonicNs}
+   * stands still. Constant where the system does not tell. Slow.
+   */
+  @Internal
+  default long suspendedMs() {
+    return 0;
+  }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.log;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.log.segment.Segments;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.TimestampType;
@@ -90,7 +91,7 @@ public record LogConfig(
    *
    * @param ms {@code retention.ms}, -1 for ever
    * @param bytes {@code retention.bytes}, -1 for all
-   * @param compact whether {@code cleanup.policy} has compact, so that every record needs a key
+   * @param compact whether the cleaner removes records, so that the offsets may have gaps
    */
   public record Retention(long ms, long bytes, boolean compact) {}
 
@@ -104,7 +105,22 @@ public record LogConfig(
    * @param minDirtyRatio how much must be dirty, {@code min.cleanable.dirty.ratio}
    */
   public record Compaction(
-      long deleteRetentionMs, long minLagMs, long maxLagMs, double minDirtyRatio) {}
+      long deleteRetentionMs, long minLagMs, long maxLagMs, double minDirtyRatio) {
+    /** Not a valid lag. A released record can't gain a component. */
+    private static final long BY_SUMMARY = Long.MIN_VALUE;
+
+    /** The same for a schedule topic, to which the lags do not apply. */
+    @Internal
+    public Compaction forSchedule() {
+      return new Compaction(deleteRetentionMs, BY_SUMMARY, Long.MAX_VALUE, minDirtyRatio);
+    }
+
+    /** Whether a schedule topic's summaries decide what stays, instead of the keys. */
+    @Internal
+    public boolean bySummary() {
+      return minLagMs == BY_SUMMARY;
+    }
+  }
 
   /**
    * When the log is synced of itself.

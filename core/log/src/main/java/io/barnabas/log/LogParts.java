@@ -6,6 +6,7 @@ import io.barnabas.log.compaction.CleanerProgress;
 import io.barnabas.log.compaction.LogCleaner;
 import io.barnabas.log.compaction.SegmentSwap;
 import io.barnabas.log.read.LogReader;
+import io.barnabas.log.read.ReadRequest;
 import io.barnabas.log.retention.DelayedDeletion;
 import io.barnabas.log.retention.LogTrimmer;
 import io.barnabas.log.write.BypassWriter;
@@ -19,6 +20,7 @@ import io.barnabas.log.write.PagecacheWriter;
 import io.barnabas.log.write.RecoveryAid;
 import io.barnabas.log.write.TailWriter;
 import io.barnabas.log.write.WriteQueue;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -68,14 +70,32 @@ record LogParts(
     LogTrimmer trimmer = new LogTrimmer(state, queue, appender, deletion, flusher::recoveryPoint);
     late.trimmer = trimmer;
     SegmentSwap swap = new SegmentSwap(state, queue, lanes.read(), deletion);
+    LogReader reader = new LogReader(state, lanes.read(), queue::drained, progress::cleanedOffset);
     return new LogParts(
         state,
         queue,
         appender,
-        new LogReader(state, lanes.read(), queue::drained, progress::cleanedOffset),
+        reader,
         flusher,
         trimmer,
-        new LogCleaner(state, swap, progress, flusher::recoveryPoint));
+        new LogCleaner(
+            state, swap, progress, flusher::recoveryPoint, new SummarySource(reader, flusher)));
+  }
+
+  private record SummarySource(LogReader reader, Flusher flusher) implements LogCleaner.Source {
+    private static final int READ_BYTES = 256 << 10;
+
+    @Override
+    public CompletionStage<ByteBuffer> read(long offset, long endOffset) {
+      return reader
+          .read(new ReadRequest(offset, READ_BYTES, endOffset, true, false))
+          .thenCompose(reader::bytes);
+    }
+
+    @Override
+    public CompletionStage<Void> flush() {
+      return flusher.flushInBackground();
+    }
   }
 
   /** Stands for the queue where that is still to be made. */

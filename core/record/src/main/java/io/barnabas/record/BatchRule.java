@@ -3,6 +3,7 @@ package io.barnabas.record;
 import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import java.nio.ByteBuffer;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -13,6 +14,14 @@ import java.util.concurrent.CompletionStage;
 public interface BatchRule {
   /** Starts an attempt to append. A batch that had to wait is checked again. */
   void begin();
+
+  /** Precedes the records of a batch. */
+  default void onBatch(RecordBatch batch) {}
+
+  /** Returns what the log stores for a valid batch. It must span the same offsets. */
+  default ByteBuffer stored(ByteBuffer batch) {
+    return batch;
+  }
 
   /** Checks a record, and remembers any violation for {@link #decide}. */
   void check(int index, RecordScanner record);

@@ -44,6 +44,9 @@ public final class RecordValidator {
       RecordBatch batch, RecordLimits limits, @Nullable BatchRule rule) {
     batch.requireV2();
     RecordValidator validator = new RecordValidator(batch, limits);
+    if (rule != null) {
+      rule.onBatch(batch);
+    }
     validator.scan(rule);
     return validator;
   }

@@ -1,5 +1,6 @@
 package io.barnabas.console;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ConfigAdmin;
@@ -11,6 +12,7 @@ import io.barnabas.console.cluster.ClusterReading;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.PartitionState;
 import io.barnabas.console.cluster.Recent;
+import io.barnabas.console.cluster.ScheduleTargets;
 import io.barnabas.console.overview.TrafficHistory;
 import io.barnabas.console.topic.TieredTopicPage;
 import io.barnabas.console.topic.TopicChanges;
@@ -45,6 +47,7 @@ final class TopicRoutes {
   private final Recent<ClusterState> cluster;
   private final TrafficHistory traffic;
   private final GroupRoutes groups;
+  private final ScheduleTargets schedules;
   private volatile @Nullable Map<String, String> meanings;
 
   /**
@@ -66,6 +69,7 @@ final class TopicRoutes {
     this.cluster = cluster;
     this.traffic = traffic;
     this.groups = groups;
+    schedules = new ScheduleTargets(clients);
   }
 
   void addTo(Routes routes, AuditedRoutes changes) {
@@ -74,8 +78,14 @@ final class TopicRoutes {
         request ->
             Csv.isWanted(request)
                 ? TopicTable.csv(seenCluster(request), traffic::messagesPerSecond, request)
-                : Answer.json(
-                    TopicTable.of(seenCluster(request), traffic::messagesPerSecond, request)));
+                : Answer.json(listing(request)));
+    routes.get(
+        "/api/topics/{topic}/schedules",
+        request ->
+            Answer.json(
+                schedules.sourcesOf(request.name("topic"), cluster.get().topics().keySet()).stream()
+                    .filter(Sight.of(request)::seesTopic)
+                    .toList()));
     routes.get("/api/topics/{topic}", this::topic);
     routes.get(
         "/api/topics/{topic}/validation",
@@ -124,6 +134,19 @@ final class TopicRoutes {
         "/api/topics/{topic}/empty",
         "delete all messages of topic {topic}",
         request -> change(client -> TopicChanges.empty(client, request.name("topic"))));
+  }
+
+  /**
+   * @param scheduleTargets by the names of the page's schedule topics
+   */
+  record Listing(
+      @JsonUnwrapped TopicTable table,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> scheduleTargets) {}
+
+  private Listing listing(Request request) {
+    TopicTable table = TopicTable.of(seenCluster(request), traffic::messagesPerSecond, request);
+    return new Listing(
+        table, schedules.of(table.rows().stream().map(it -> it.topic().name()).toList()));
   }
 
   /** New config values. A null value resets the config to its default. */

@@ -112,6 +112,7 @@ public final class TopicRestore {
     source.point().ifPresent(it -> configs.put(SEALED_AT, it.name().time().toString()));
     if (newName.isPresent() && configs.remove(ScheduleSettings.TARGET) != null) {
       configs.remove(ScheduleSettings.PAUSED);
+      configs.remove(ScheduleSettings.ID_SCOPE);
       configs.remove(ScheduleSettings.PARTITIONER);
       out.accept("The copy is not a schedule topic, so that no record is delivered a second time");
     } else if (!ScheduleSettings.targetIn(configs).isEmpty()) {

@@ -194,8 +194,7 @@ public final class Failbacks implements MirrorRequests.Cuts {
       List<OffsetSpan> spans = new ArrayList<>();
       plans.forEach(
           it ->
-              (settings(it.topic()).isCompacted() ? unproven : spans)
-                  .addAll(it.lastRecords(ranges)));
+              (settings(it.topic()).isCleaned() ? unproven : spans).addAll(it.lastRecords(ranges)));
       return spans.isEmpty()
           ? CompletableFuture.completedStage(unproven)
           : Source.of(

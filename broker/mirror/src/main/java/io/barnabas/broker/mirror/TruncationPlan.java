@@ -140,7 +140,7 @@ record TruncationPlan(
     // The tail may have changed earlier records: through compaction, or through a transaction's
     // outcome, which is uploaded with the transaction's records.
     boolean isAltered =
-        settings.isCompacted()
+        settings.isCleaned()
             || (settings.tiering().isEnabled() && splitTransactions.contains(number));
     long offset = isAltered || log.start() > commonEnd ? 0 : commonEnd;
     long first = Math.max(offset, log.start());

@@ -68,6 +68,7 @@ public final class ControllerIdentity {
                                 ClusterState.FEATURE,
                                 FeatureRange.groupAcls(),
                                 FeatureRange.scheduling(),
+                                FeatureRange.schedulingByKey(),
                                 FeatureRange.schemaValidation()))
                         .map(ControllerIdentity::feature)
                         .toList()));

@@ -121,25 +121,31 @@ public record TopicTerms(
             config.compressionLevel(),
             config.maxDecompressedMessageBytes()),
         retention(config),
-        new Compaction(
-            config.deleteRetentionMs(),
-            config.minCompactionLagMs(),
-            config.maxCompactionLagMs(),
-            config.minCleanableDirtyRatio()),
+        compaction(config),
         new Flush(config.flushMessages(), config.flushMs(), config.isJournaled()),
         config.fileDeleteDelayMs(),
         producerIdExpirationMs);
   }
 
+  private static Compaction compaction(TopicConfig config) {
+    var byKey =
+        new Compaction(
+            config.deleteRetentionMs(),
+            config.minCompactionLagMs(),
+            config.maxCompactionLagMs(),
+            config.minCleanableDirtyRatio());
+    return config.isSchedule() ? byKey.forSchedule() : byKey;
+  }
+
   /** Only a policy that deletes has limits of age and size. */
   private static Retention retention(TopicConfig config) {
     return config.isDeleted()
-        ? new Retention(config.retentionMs(), config.retentionBytes(), config.isCompacted())
-        : new Retention(-1, -1, config.isCompacted());
+        ? new Retention(config.retentionMs(), config.retentionBytes(), config.isCleaned())
+        : new Retention(-1, -1, config.isCleaned());
   }
 
   /** Null leaves each batch in the codec that its producer chose. */
-  private static @Nullable CompressionType compressionType(String name) {
+  public static @Nullable CompressionType compressionType(String name) {
     return switch (name) {
       case "producer" -> null;
       case "uncompressed" -> CompressionType.NONE;

@@ -57,6 +57,11 @@ public final class SimulatedCluster {
     return 10_000 + node;
   }
 
+  public void start(int node, Map<String, String> settings) {
+    Broker started = await(begin(node, settings));
+    machines.get(node).broker = started;
+  }
+
   public static Map<String, String> properties(int node) {
     Map<String, String> properties = new HashMap<>();
     properties.put("node.id", Integer.toString(node));

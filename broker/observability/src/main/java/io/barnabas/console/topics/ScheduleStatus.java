@@ -3,9 +3,14 @@ package io.barnabas.console.topics;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.environment.Internal;
+import io.barnabas.protocol.Message;
+import io.barnabas.protocol.primitive.MessageWriter;
 import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.schedule.ScheduleDetailsRequest;
+import io.barnabas.protocol.schedule.ScheduleDetailsResponse;
+import io.barnabas.protocol.schedule.ScheduleStatusRequest;
+import io.barnabas.protocol.schedule.ScheduleStatusResponse;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +28,8 @@ public record ScheduleStatus(
     long pending, long overdue, boolean isLoading, String problem, List<Entry> next) {
   public static final int MAX_LISTED = 1_000;
   private static final int TAG = 10_001;
+  private static final int DETAILS_TAG = 10_002;
+  private static final short VERSION = 0;
 
   public record Entry(long dueMs, long offset) {
     public static final Comparator<Entry> ORDER =
@@ -48,44 +55,73 @@ public record ScheduleStatus(
       return List.of(
           new RawTaggedField(
               TAG,
-              ByteBuffer.allocate(BYTES).putLong(fromMs).putInt(count).putLong(offset).flip()));
+              bytesOf(new ScheduleStatusRequest().fromMs(fromMs).count(count).offset(offset))));
     }
 
     public static Optional<Query> in(List<RawTaggedField> tags) {
-      return tagIn(tags)
+      return tagIn(tags, TAG)
           .filter(it -> it.remaining() >= BYTES)
-          .map(it -> new Query(it.getLong(), Math.clamp(it.getInt(), 0, MAX_LISTED), it.getLong()));
+          .map(it -> ScheduleStatusRequest.read(it, VERSION))
+          .map(it -> new Query(it.fromMs(), Math.clamp(it.count(), 0, MAX_LISTED), it.offset()));
     }
   }
 
   public List<RawTaggedField> toTags() {
     byte[] text = problem.getBytes(UTF_8);
-    ByteBuffer bytes =
-        ByteBuffer.allocate(21 + 16 * next.size() + text.length)
-            .putLong(pending)
-            .putLong(overdue)
-            .put((byte) (isLoading ? 1 : 0))
-            .putInt(next.size());
-    next.forEach(it -> bytes.putLong(it.dueMs()).putLong(it.offset()));
-    return List.of(new RawTaggedField(TAG, bytes.put(text).flip()));
+    ByteBuffer fields =
+        bytesOf(
+            new ScheduleStatusResponse()
+                .pending(pending)
+                .overdue(overdue)
+                .isLoading(isLoading)
+                .next(
+                    next.stream()
+                        .map(
+                            it ->
+                                new ScheduleStatusResponse.EntryData()
+                                    .dueMs(it.dueMs())
+                                    .offset(it.offset()))
+                        .toList()));
+    return List.of(
+        new RawTaggedField(
+            TAG,
+            ByteBuffer.allocate(fields.remaining() + text.length).put(fields).put(text).flip()));
   }
 
   public static Optional<ScheduleStatus> in(List<RawTaggedField> tags) {
-    return tagIn(tags).map(ScheduleStatus::read);
+    return tagIn(tags, TAG).map(ScheduleStatus::read);
   }
 
   private static ScheduleStatus read(ByteBuffer bytes) {
-    long pending = bytes.getLong();
-    long overdue = bytes.getLong();
-    boolean isLoading = bytes.get() != 0;
-    List<Entry> next = new ArrayList<>();
-    for (int left = bytes.getInt(); left > 0; left--) {
-      next.add(new Entry(bytes.getLong(), bytes.getLong()));
-    }
-    return new ScheduleStatus(pending, overdue, isLoading, UTF_8.decode(bytes).toString(), next);
+    var fields = ScheduleStatusResponse.read(bytes, VERSION);
+    return new ScheduleStatus(
+        fields.pending(),
+        fields.overdue(),
+        fields.isLoading(),
+        UTF_8.decode(bytes).toString(),
+        fields.next().stream().map(it -> new Entry(it.dueMs(), it.offset())).toList());
   }
 
-  private static Optional<ByteBuffer> tagIn(List<RawTaggedField> tags) {
-    return tags.stream().filter(it -> it.tag() == TAG).map(it -> it.bytes().slice()).findFirst();
+  /** Wraps a request for details, or its response. 0.5.0 ignores this field. */
+  public static RawTaggedField detailsTag(Message details) {
+    return new RawTaggedField(DETAILS_TAG, bytesOf(details));
+  }
+
+  public static Optional<ScheduleDetailsRequest> detailsAskedIn(List<RawTaggedField> tags) {
+    return tagIn(tags, DETAILS_TAG).map(it -> ScheduleDetailsRequest.read(it, VERSION));
+  }
+
+  public static Optional<ScheduleDetailsResponse> detailsIn(List<RawTaggedField> tags) {
+    return tagIn(tags, DETAILS_TAG).map(it -> ScheduleDetailsResponse.read(it, VERSION));
+  }
+
+  private static ByteBuffer bytesOf(Message message) {
+    MessageWriter out = new MessageWriter();
+    message.write(out, VERSION);
+    return out.toOutbound().bytes();
+  }
+
+  private static Optional<ByteBuffer> tagIn(List<RawTaggedField> tags, int tag) {
+    return tags.stream().filter(it -> it.tag() == tag).map(it -> it.bytes().slice()).findFirst();
   }
 }

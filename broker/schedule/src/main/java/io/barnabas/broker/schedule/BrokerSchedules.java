@@ -10,15 +10,25 @@ import io.barnabas.console.topics.ScheduleStatus;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.metadata.topic.ValidationSettings;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricType;
 import io.barnabas.observability.metrics.Samples;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeProducersRequest;
 import io.barnabas.protocol.message.DescribeProducersResponse;
 import io.barnabas.protocol.message.DescribeProducersResponse.PartitionResponse;
+import io.barnabas.protocol.message.ProduceRequest;
+import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.schedule.ScheduleDetailsRequest;
+import io.barnabas.protocol.schedule.ScheduleDetailsResponse;
+import io.barnabas.record.BatchRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,6 +36,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * The schedule partitions that a broker leads on all its shards, and what it reports about them.
@@ -53,40 +64,96 @@ final class BrokerSchedules implements FeatureMetrics {
     partitions.orderAll(it -> message.accept(shards.get(it.shard().index())));
   }
 
+  private ShardSchedules ownerOf(TopicPartition name) {
+    return shards.get(partitions.shardOf(name).index());
+  }
+
+  BatchRule ruleFor(Call<?> call, Route route) {
+    var sender =
+        new ScheduleRule.Sender(
+            call.info().clientId(),
+            Objects.toString(((ProduceRequest) call.request()).transactionalId(), ""));
+    if (!call.rights().allow(ResourceType.TOPIC, route.target())) {
+      String why =
+          "Writing to %s also needs the permission WRITE on its target, the topic %s"
+              .formatted(route.source().topic(), route.target());
+      context.refusals().note(route.source().topic(), sender.clientId(), why);
+      throw new RefusedException(ErrorCode.TOPIC_AUTHORIZATION_FAILED, why);
+    }
+    Map<String, String> ofTarget = context.configsOf(route.target());
+    BatchRule schemas =
+        ValidationSettings.of(ofTarget).filter(it -> !it.onlyReports()).isPresent()
+            ? call.apis()
+                .produceRule()
+                .forBatch(call, new TopicPartition(route.target(), 0), ofTarget)
+            : null;
+    return new ScheduleRule(route, sender, context, ownerOf(route.source()), schemas);
+  }
+
   void describe(Call<DescribeProducersRequest> call, ApiHandler<DescribeProducersRequest> next) {
-    ScheduleStatus.Query.in(call.request().unknownTaggedFields())
-        .ifPresentOrElse(
-            query ->
-                call.answer(
+    var query = ScheduleStatus.Query.in(call.request().unknownTaggedFields());
+    var details = ScheduleStatus.detailsAskedIn(call.request().unknownTaggedFields());
+    if (query.isEmpty() && details.isEmpty()) {
+      next.handle(call);
+      return;
+    }
+    call.answer(
+        Stages.gather(
+                call.request().topics(),
+                topic ->
                     Stages.gather(
-                            call.request().topics(),
-                            topic ->
-                                Stages.gather(
-                                        topic.partitionIndexes().stream().distinct().toList(),
-                                        index ->
-                                            describe(
-                                                call,
-                                                new TopicPartition(topic.name(), index),
-                                                query))
-                                    .thenApply(
-                                        all ->
-                                            new DescribeProducersResponse.TopicResponse()
-                                                .name(topic.name())
-                                                .partitions(all)))
-                        .thenApply(new DescribeProducersResponse()::topics)),
-            () -> next.handle(call));
+                            topic.partitionIndexes().stream().distinct().toList(),
+                            index -> {
+                              boolean listsRefusals =
+                                  query.isPresent()
+                                      && index.equals(topic.partitionIndexes().getFirst());
+                              return describe(
+                                  call,
+                                  new TopicPartition(topic.name(), index),
+                                  schedule ->
+                                      tagsOf(
+                                          schedule,
+                                          query,
+                                          details,
+                                          listsRefusals
+                                              ? context.refusals().of(topic.name())
+                                              : List.of()));
+                            })
+                        .thenApply(
+                            new DescribeProducersResponse.TopicResponse().name(topic.name())
+                                ::partitions))
+            .thenApply(new DescribeProducersResponse()::topics));
+  }
+
+  private static CompletionStage<List<RawTaggedField>> tagsOf(
+      PartitionSchedule schedule,
+      Optional<ScheduleStatus.Query> query,
+      Optional<ScheduleDetailsRequest> details,
+      List<ScheduleDetailsResponse.RefusalData> refusals) {
+    List<RawTaggedField> status = query.map(it -> schedule.status(it).toTags()).orElse(List.of());
+    return details.isEmpty()
+        ? CompletableFuture.completedStage(status)
+        : schedule
+            .details(details.get())
+            .thenApply(
+                found ->
+                    Stream.concat(
+                            status.stream(),
+                            found.stream()
+                                .map(it -> ScheduleStatus.detailsTag(it.refusals(refusals))))
+                        .toList());
   }
 
   private CompletionStage<PartitionResponse> describe(
-      Call<?> call, TopicPartition name, ScheduleStatus.Query query) {
+      Call<?> call,
+      TopicPartition name,
+      Function<PartitionSchedule, CompletionStage<List<RawTaggedField>>> tags) {
     PartitionQuestion<PartitionResponse> question =
         _ -> {
-          PartitionSchedule schedule =
-              shards.get(partitions.shardOf(name).index()).schedules().get(name);
-          return CompletableFuture.completedStage(
-              new PartitionResponse()
-                  .unknownTaggedFields(
-                      schedule == null ? List.of() : schedule.status(query).toTags()));
+          PartitionSchedule schedule = ownerOf(name).schedules().get(name);
+          return schedule == null
+              ? CompletableFuture.completedStage(new PartitionResponse())
+              : tags.apply(schedule).thenApply(new PartitionResponse()::unknownTaggedFields);
         };
     return call.rights()
         .ifAllowed(

@@ -66,9 +66,7 @@ final class DeliveryProducer {
     this.shard = shard;
     this.tasks = tasks;
     this.id = id;
-    brokers =
-        new OtherBrokers(
-            context.config(), context.shards(), context.transport().apply(shard), context.image());
+    brokers = context.connect(shard);
   }
 
   boolean isReady() {
@@ -172,21 +170,7 @@ final class DeliveryProducer {
     return retry(
         () -> {
           boolean isFirst = attempts.getAndIncrement() == 0;
-          var data =
-              new ProduceRequest.PartitionProduceData()
-                  .index(partition)
-                  .records(Outbound.of(batch.duplicate()));
-          var request =
-              new ProduceRequest()
-                  .transactionalId(id)
-                  .acks((short) -1)
-                  .timeoutMs(PATIENCE_MS)
-                  .topicData(
-                      List.of(
-                          new ProduceRequest.TopicProduceData()
-                              .name(topic.name())
-                              .topicId(topic.id())
-                              .partitionData(List.of(data))));
+          var request = request(topic, partition, batch.duplicate()).transactionalId(id);
           return brokers
               .ask(shard, broker.getAsInt(), request, ProduceResponse.class)
               .thenApply(
@@ -207,6 +191,20 @@ final class DeliveryProducer {
         });
   }
 
+  static ProduceRequest request(TopicImage topic, int partition, ByteBuffer batch) {
+    var data =
+        new ProduceRequest.PartitionProduceData().index(partition).records(Outbound.of(batch));
+    return new ProduceRequest()
+        .acks((short) -1)
+        .timeoutMs(PATIENCE_MS)
+        .topicData(
+            List.of(
+                new ProduceRequest.TopicProduceData()
+                    .name(topic.name())
+                    .topicId(topic.id())
+                    .partitionData(List.of(data))));
+  }
+
   private <T> CompletionStage<T> retry(Supplier<CompletionStage<T>> attempt) {
     return tasks.retry(
         "scheduled delivery request",
@@ -216,7 +214,7 @@ final class DeliveryProducer {
         attempt);
   }
 
-  private static void require(int code, String who, @Nullable String message) {
+  static void require(int code, String who, @Nullable String message) {
     ErrorCode error =
         Objects.requireNonNullElse(ErrorCode.forCode(code), ErrorCode.UNKNOWN_SERVER_ERROR);
     if (error != ErrorCode.NONE) {

@@ -1,7 +1,5 @@
 package io.barnabas.broker.schedule;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.barnabas.console.topics.ScheduleStatus.Entry;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -9,7 +7,6 @@ import io.barnabas.log.PartitionLog;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ProduceResponse.PartitionProduceResponse;
-import io.barnabas.protocol.schedule.ScheduleHeaders;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
@@ -34,16 +31,11 @@ import org.jspecify.annotations.Nullable;
  * one shard.
  */
 final class DeliveryRound {
-  private static final int MAX_BYTES = 512 << 10;
+  private static final int MAX_BYTES = 768 << 10;
   private static final int READ_BYTES = 256 << 10;
 
   /** Read ahead only if the next wanted record is fewer than this many offsets away. */
   private static final int NEAR_OFFSETS = 2_000;
-
-  private static final int MAX_HEADERS = 10_000;
-
-  /** An upper bound on a record's overhead: length fields, deltas and the source header. */
-  private static final int RECORD_OVERHEAD_BYTES = 64;
 
   /**
    * The delivered records. Each entry's time is the later of the due time and the append time, and
@@ -73,6 +65,8 @@ final class DeliveryRound {
   private final Route route;
   private final TopicImage target;
   private final int maxBatchBytes;
+  private final boolean isUpgraded;
+  private final KeyPlacement placement;
   private final List<Entry> wanted;
   private final String sourcePrefix;
   private final Map<Integer, List<Due>> byPartition = new TreeMap<>();
@@ -84,14 +78,16 @@ final class DeliveryRound {
       Shard shard,
       PartitionLog log,
       Route route,
-      TopicImage target,
-      int maxBatchBytes,
+      Target target,
+      KeyPlacement placement,
       List<Entry> wanted) {
     this.shard = shard;
     this.log = log;
     this.route = route;
-    this.target = target;
-    this.maxBatchBytes = maxBatchBytes;
+    this.target = target.requireOpen(route);
+    this.placement = placement;
+    maxBatchBytes = target.maxBatchBytes();
+    isUpgraded = ScheduleContext.isUpgraded(target.image());
     this.wanted = wanted;
     sourcePrefix = route.source() + "@";
   }
@@ -161,23 +157,20 @@ final class DeliveryRound {
    */
   private void take(RecordScanner record, long recordBytes, RecordBatch batch) {
     boolean isFirst = bytes == 0;
-    bytes += recordBytes + sourcePrefix.length() + RECORD_OVERHEAD_BYTES;
+    bytes += DeliveredHeaders.maxRecordBytes(record, recordBytes, route.source().topic());
     isFull = bytes + RecordBatch.HEADER_BYTES > Math.min(MAX_BYTES, maxBatchBytes);
     if (isFull && !isFirst) {
       return;
     }
     Entry entry = wanted.get(next++);
     List<RecordHeader> headers =
-        record.headers(MAX_HEADERS, 4 << 20).map(ArrayList::new).orElse(null);
+        DeliveredHeaders.stored(record)
+            .map(it -> DeliveredHeaders.of(it, sourcePrefix + entry.offset(), isUpgraded))
+            .orElse(null);
     if (headers == null) {
-      refused.put(entry.offset(), "it has more than " + MAX_HEADERS + " headers");
+      refused.put(entry.offset(), DeliveredHeaders.TOO_MANY);
       return;
     }
-    headers.removeIf(it -> it.key().equals(ScheduleHeaders.SOURCE));
-    headers.add(
-        new RecordHeader(
-            ScheduleHeaders.SOURCE,
-            ByteBuffer.wrap((sourcePrefix + entry.offset()).getBytes(UTF_8))));
     Due due =
         new Due(
             entry,
@@ -186,10 +179,11 @@ final class DeliveryRound {
             record.valueCopy(),
             headers,
             batch.compression());
+    int partitions = target.partitions().size();
+    Route own = partitions == route.sourcePartitions() ? route : route.forKey(due.key(), placement);
     byPartition
         .computeIfAbsent(
-            route.targetPartition(due.key(), entry.dueMs(), target.partitions().size()),
-            _ -> new ArrayList<>())
+            own.targetPartition(due.key(), entry.dueMs(), partitions), _ -> new ArrayList<>())
         .add(due);
   }
 
@@ -215,7 +209,10 @@ final class DeliveryRound {
                     : producer.sendReceipt(
                         source,
                         route.source().partition(),
-                        Receipt.of(delivered.stream().mapToLong(Entry::offset), nowMs)))
+                        Receipt.of(
+                            delivered.stream().mapToLong(Entry::offset),
+                            nowMs,
+                            Receipt.label(source, route.source().partition()))))
         .thenCompose(_ -> producer.end(!delivered.isEmpty()));
   }
 

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.stream.LongStream;
 
 /**
  * Indexes the pending records of a partition, using twelve bytes per record. Entries are stored in
@@ -346,6 +347,45 @@ final class DueIndex {
       }
     }
     return count;
+  }
+
+  /** The first offsets in a range, held ones included. */
+  long[] offsetsIn(long start, long end, int limit) {
+    LongStream.Builder found = LongStream.builder();
+    int count = 0;
+    for (Chunk chunk : chunks.subList(Math.max(0, chunkOf(start)), chunks.size())) {
+      for (int at = 0; at < chunk.length && count < limit && chunk.offsetAt(at) < end; at++) {
+        if (chunk.entries[at] != REMOVED && chunk.offsetAt(at) >= start) {
+          found.add(chunk.offsetAt(at));
+          count++;
+        }
+      }
+    }
+    return found.build().toArray();
+  }
+
+  /**
+   * Counts the records due before each of the ascending times and not before the previous one, and
+   * then the rest.
+   */
+  long[] histogram(long[] endsMs) {
+    long[] found = new long[endsMs.length + 1];
+    int bucket = 0;
+    for (Chunk chunk : chunks) {
+      for (int at = 0; at < chunk.length; at++) {
+        if (chunk.entries[at] != REMOVED) {
+          long dueMs = chunk.entries[at] >> FLAG_BITS;
+          while (bucket > 0 && dueMs < endsMs[bucket - 1]) {
+            bucket--;
+          }
+          while (bucket < endsMs.length && dueMs >= endsMs[bucket]) {
+            bucket++;
+          }
+          found[bucket]++;
+        }
+      }
+    }
+    return found;
   }
 
   /** {@code Long.MAX_VALUE} if there is no record. */

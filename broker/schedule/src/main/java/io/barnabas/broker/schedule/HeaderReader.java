@@ -2,10 +2,14 @@ package io.barnabas.broker.schedule;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.protocol.schedule.PendingRange;
 import io.barnabas.protocol.schedule.ScheduleHeaders;
+import io.barnabas.record.RecordHeader;
 import io.barnabas.record.RecordScanner;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +23,25 @@ final class HeaderReader {
               ScheduleHeaders.AT,
               ScheduleHeaders.CANCEL,
               ScheduleHeaders.DONE,
-              ScheduleHeaders.ID)
+              ScheduleHeaders.ID,
+              ScheduleHeaders.SOURCE,
+              ScheduleHeaders.SOURCE_AT,
+              ScheduleHeaders.SOURCE_ID,
+              ScheduleHeaders.LOG,
+              ScheduleHeaders.PENDING)
           .map(it -> it.getBytes(UTF_8))
           .toArray(byte[][]::new);
+
+  // Indexes in NAMES.
+  private static final int DELAY = 0;
+  private static final int AT = 1;
+  private static final int CANCEL = 2;
+  private static final int ID = 4;
+  private static final int SOURCE = 5;
+  private static final int SOURCE_AT = 6;
+  private static final int SOURCE_ID = 7;
+  private static final int LOG = 8;
+  private static final int PENDING = 9;
 
   /** In the order of {@link #NAMES}. */
   enum Kind {
@@ -41,21 +61,34 @@ final class HeaderReader {
   /** Valid until the next record. */
   @Nullable ByteBuffer id;
 
+  /**
+   * The id came with the headers of a delivered record, and so replaces nothing. A topic-wide id
+   * always replaces.
+   */
+  boolean isIdInherited;
+
   long[] doneOffsets = {};
 
+  private final boolean hasKeyedIds;
   private final @Nullable ByteBuffer[] values = new ByteBuffer[NAMES.length];
+  private boolean hasDroppedInherited;
 
   /**
    * The header value last parsed into {@link #ms}. Cached because most records have the same value.
    */
   private @Nullable ByteBuffer parsed;
 
+  HeaderReader(boolean hasKeyedIds) {
+    this.hasKeyedIds = hasKeyedIds;
+  }
+
   /**
    * Parses the record's headers. If they are invalid, throws an {@link IllegalArgumentException}
    * that says how to fix them.
    */
-  void read(RecordScanner record) {
+  void read(RecordScanner record, long appendedMs) {
     record.lastHeaders(NAMES, values);
+    hasDroppedInherited = values[SOURCE] != null && dropInherited(record, appendedMs);
     Kind before = kind;
     ByteBuffer value = null;
     for (int at = 0; at < KINDS.size(); at++) {
@@ -63,7 +96,7 @@ final class HeaderReader {
         if (value != null) {
           parsed = null;
           throw new IllegalArgumentException(
-              "it has more than one of the headers schedule-delay, schedule-at and schedule-cancel. A delivered record keeps its headers, so remove the old one");
+              "it has more than one of the headers schedule-delay, schedule-at and schedule-cancel. Keep one");
         }
         value = values[at];
         kind = KINDS.get(at);
@@ -76,23 +109,107 @@ final class HeaderReader {
     if (kind != before || !value.equals(parsed)) {
       parse(value);
     }
-    id = kind == Kind.CANCEL ? value : values[KINDS.size()];
+    id = kind == Kind.CANCEL ? value : values[ID];
     if (id != null && !id.hasRemaining()) {
       throw new IllegalArgumentException("its schedule-id or schedule-cancel is empty");
     }
+    isIdInherited =
+        hasKeyedIds
+            && kind != Kind.CANCEL
+            && id != null
+            && values[SOURCE] != null
+            && id.equals(values[SOURCE_ID])
+            && !surroundSource(record, ScheduleHeaders.ID, ScheduleHeaders.ID);
+  }
+
+  /**
+   * Lets a new instruction win over that of the delivered record, and returns whether there were
+   * two. 0.5.0 delivered records without a copy of their time. In doubt the delay wins, which is
+   * never early.
+   */
+  private boolean dropInherited(RecordScanner record, long appendedMs) {
+    ByteBuffer time = values[AT];
+    if (values[CANCEL] != null && (time != null || values[DELAY] != null)) {
+      values[AT] = null;
+      values[DELAY] = null;
+      return true;
+    }
+    if (time == null || values[DELAY] == null) {
+      return false;
+    }
+    ByteBuffer spent = values[SOURCE_AT];
+    boolean isTimeInherited =
+        spent == null
+            ? timeMs(time) <= appendedMs
+                && values[SOURCE_ID] == null
+                && !surroundSource(record, ScheduleHeaders.DELAY, ScheduleHeaders.AT)
+            : timeMs(time) == timeMs(spent);
+    values[isTimeInherited ? AT : DELAY] = null;
+    return true;
+  }
+
+  /**
+   * Whether the order shows that the application has appended the second header to a delivered
+   * record with the first.
+   */
+  private static boolean surroundSource(RecordScanner record, String first, String second) {
+    List<String> names =
+        DeliveredHeaders.stored(record).orElse(List.of()).stream().map(RecordHeader::key).toList();
+    int source = names.lastIndexOf(ScheduleHeaders.SOURCE);
+    return names.indexOf(first) < source && source < names.lastIndexOf(second);
   }
 
   private void parse(ByteBuffer value) {
     parsed = null;
-    byte[] bytes = new byte[value.remaining()];
-    value.get(value.position(), bytes);
-    String text = new String(bytes, UTF_8);
     switch (kind) {
-      case DELAY -> ms = ScheduleHeaders.delayMs(text);
-      case AT -> ms = ScheduleHeaders.timeMs(text);
-      case DONE -> doneOffsets = Receipt.offsetsIn(text);
+      case DELAY -> ms = ScheduleHeaders.delayMs(textOf(value));
+      case AT -> ms = timeMs(value);
+      case DONE -> doneOffsets = Receipt.offsetsIn(textOf(value));
       case CANCEL -> {}
     }
-    parsed = ByteBuffer.wrap(bytes);
+    parsed = ByteBuffer.allocate(value.remaining()).put(value.duplicate()).flip();
+  }
+
+  private static long timeMs(ByteBuffer value) {
+    return ScheduleHeaders.timeMs(
+        isBinaryLong(value) ? Long.toString(value.getLong(value.position())) : textOf(value));
+  }
+
+  private static boolean isBinaryLong(ByteBuffer value) {
+    return value.remaining() == Long.BYTES && value.get(value.position()) == 0;
+  }
+
+  private static String textOf(ByteBuffer value) {
+    byte[] bytes = new byte[value.remaining()];
+    value.get(value.position(), bytes);
+    return new String(bytes, UTF_8);
+  }
+
+  /** Whether a leader that runs 0.5.0 would read the record in the same way. */
+  boolean isPlain() {
+    ByteBuffer value = Objects.requireNonNull(parsed);
+    return !hasDroppedInherited
+        && !isIdInherited
+        && (!addsRecord()
+            || (!isBinaryLong(value)
+                && ScheduleHeaders.isPlain(textOf(value), kind == Kind.DELAY)));
+  }
+
+  boolean addsRecord() {
+    return kind == Kind.DELAY || kind == Kind.AT;
+  }
+
+  /** The record must have an id. */
+  IdTable.Id hashedId(@Nullable ByteBuffer key) {
+    return IdTable.Id.of(Objects.requireNonNull(id)).within(hasKeyedIds ? key : null);
+  }
+
+  /** The partition for which a receipt was written. Those of 0.5.0 name none. */
+  @Nullable ByteBuffer receiptLabel() {
+    return values[LOG];
+  }
+
+  Optional<PendingRange> pendingRange() {
+    return Optional.ofNullable(values[PENDING]).map(PendingRange::read);
   }
 }

@@ -4,6 +4,7 @@ import com.dynatrace.hash4j.hashing.HashValue128;
 import com.dynatrace.hash4j.hashing.Hashing;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Maps a schedule id to the offset of its latest record, using 88 bits of the id's hash. Entries
@@ -23,6 +24,30 @@ final class IdTable {
       text.get(text.position(), bytes);
       HashValue128 hash = Hashing.xxh3_128().hashBytesTo128Bits(bytes);
       return new Id(hash.getMostSignificantBits(), hash.getLeastSignificantBits());
+    }
+
+    /**
+     * The id within a key. The HTTP proxy and JSON serializers quote a key that other clients send
+     * plain.
+     */
+    Id within(@Nullable ByteBuffer key) {
+      if (key == null) {
+        return this;
+      }
+      Id ofKey = of(isQuoted(key) ? key.slice(key.position() + 1, key.remaining() - 2) : key);
+      return of(
+          ByteBuffer.allocate(4 * Long.BYTES)
+              .putLong(high)
+              .putLong(low)
+              .putLong(ofKey.high)
+              .putLong(ofKey.low)
+              .flip());
+    }
+
+    static boolean isQuoted(ByteBuffer key) {
+      return key.remaining() > 1
+          && key.get(key.position()) == '"'
+          && key.get(key.limit() - 1) == '"';
     }
 
     private int table() {

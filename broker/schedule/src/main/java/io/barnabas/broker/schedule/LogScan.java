@@ -1,16 +1,24 @@
 package io.barnabas.broker.schedule;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.schedule.ScheduleDetailsRequest;
+import io.barnabas.protocol.schedule.ScheduleDetailsResponse;
 import io.barnabas.protocol.schedule.ScheduleHeaders;
 import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.record.RecordScanner;
 import io.barnabas.replication.PartitionLeader;
-import java.util.Objects;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,15 +29,20 @@ import org.slf4j.LoggerFactory;
 final class LogScan {
   private static final Logger LOG = LoggerFactory.getLogger(LogScan.class);
   private static final int READ_BYTES = 512 << 10;
+  private static final int MAX_HORIZONS = 32;
   static final long MAX_EXPANDED_BYTES = 1 << 30;
 
   final PendingRecords pending = new PendingRecords();
+  final KeyPlacement placement;
 
   /** Do not cache the leader's log: a move to another log directory replaces the log. */
   private final PartitionLeader leader;
 
   private final TrustedClock clock;
-  private final HeaderReader headers = new HeaderReader();
+  private final HeaderReader headers;
+  private final boolean hasOtherPartitions;
+  private final TreeMap<Long, CompletableFuture<Void>> awaited = new TreeMap<>();
+  private boolean isClosed;
 
   /** Batches below this offset got their timestamps from earlier leaders. */
   private final long inheritedBelow;
@@ -42,7 +55,10 @@ final class LogScan {
   private long latestStampMs;
   private boolean hasWarned;
 
-  LogScan(PartitionLeader leader, TrustedClock clock) {
+  LogScan(PartitionLeader leader, TrustedClock clock, Route route, boolean hasKeyedIds) {
+    headers = new HeaderReader(hasKeyedIds);
+    placement = new KeyPlacement(route.source().partition(), route.sourcePartitions());
+    hasOtherPartitions = route.sourcePartitions() > 1;
     this.leader = leader;
     this.clock = clock;
     time = clock.read();
@@ -52,6 +68,24 @@ final class LogScan {
 
   long position() {
     return position;
+  }
+
+  /** Completes when all records below the offset are read, or the scan is closed. */
+  CompletionStage<Void> reached(long offset) {
+    return position >= offset || isClosed
+        ? Stages.done()
+        : awaited.computeIfAbsent(offset, _ -> new CompletableFuture<>());
+  }
+
+  void wakeWaiters() {
+    while (!awaited.isEmpty() && (isClosed || awaited.firstKey() <= position)) {
+      awaited.pollFirstEntry().getValue().complete(null);
+    }
+  }
+
+  void close() {
+    isClosed = true;
+    wakeWaiters();
   }
 
   boolean isLoading() {
@@ -72,6 +106,36 @@ final class LogScan {
     }
     time = now;
     return now.nowMs();
+  }
+
+  ScheduleDetailsResponse details(ScheduleDetailsRequest request) {
+    long nowMs = nowMs();
+    long[] endsMs =
+        request.horizonsMs().stream().limit(MAX_HORIZONS).mapToLong(it -> nowMs + it).toArray();
+    Stream<Long> ofIds =
+        request.ids().stream()
+            .distinct()
+            .flatMap(
+                it ->
+                    pending
+                        .offsetsOf(
+                            new IdTable.Id(it.mostSignificantBits(), it.leastSignificantBits()))
+                        .stream());
+    return new ScheduleDetailsResponse()
+        .placement(placement.ofIds())
+        .dueCounts(
+            endsMs.length == 0
+                ? List.of()
+                : Arrays.stream(pending.index.histogram(endsMs)).boxed().toList())
+        .found(
+            Stream.concat(ofIds, request.offsets().stream())
+                .filter(pending.index::contains)
+                .map(
+                    it ->
+                        new ScheduleDetailsResponse.FoundRecord()
+                            .offset(it)
+                            .dueMs(pending.index.dueMs(it)))
+                .toList());
   }
 
   /** Reads the next piece of the log. */
@@ -140,23 +204,44 @@ final class LogScan {
 
   private void take(RecordScanner record, long producer, long appendedMs) {
     try {
-      headers.read(record);
+      headers.read(record, record.timestampMs());
     } catch (IllegalArgumentException e) {
       keepUndated(record.offset(), producer, appendedMs, e);
       return;
     }
-    IdTable.Id id = headers.id == null ? null : IdTable.Id.of(headers.id);
     switch (headers.kind) {
-      case DELAY -> pending.schedule(producer, record.offset(), appendedMs + headers.ms, true, id);
-      case AT ->
-          pending.schedule(
-              producer, record.offset(), Math.min(headers.ms, DueIndex.MAX_DUE_MS), false, id);
-      case CANCEL -> pending.cancel(producer, record.offset(), Objects.requireNonNull(id));
+      case DELAY -> schedule(record, producer, appendedMs + headers.ms);
+      case AT -> schedule(record, producer, Math.min(headers.ms, DueIndex.MAX_DUE_MS));
+      case CANCEL -> pending.cancel(producer, record.offset(), headers.hashedId(record.keyCopy()));
       case DONE -> {
         for (long offset : headers.doneOffsets) {
           pending.end(producer, offset);
         }
+        // Only leaders write receipts in a transaction. A summary is true even if that aborts.
+        if (producer != PendingRecords.NO_TRANSACTION) {
+          headers.pendingRange().ifPresent(pending::retain);
+        }
       }
+    }
+  }
+
+  private void schedule(RecordScanner record, long producer, long dueMs) {
+    ByteBuffer key = hasOtherPartitions || headers.id != null ? record.keyCopy() : null;
+    IdTable.Id id = headers.id == null ? null : headers.hashedId(key);
+    pending.schedule(
+        producer,
+        record.offset(),
+        dueMs,
+        headers.kind == HeaderReader.Kind.DELAY,
+        headers.isIdInherited ? null : id);
+    if (id != null) {
+      placement.noteIds(placement.with(placement.ofIds(), key));
+      if (headers.isIdInherited) {
+        pending.inherit(producer, record.offset(), id);
+      }
+    }
+    if (key != null) {
+      placement.noteKey(key);
     }
   }
 

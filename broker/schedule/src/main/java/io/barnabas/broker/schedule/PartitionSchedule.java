@@ -12,13 +12,15 @@ import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
-import io.barnabas.metadata.mirror.TopicLock;
 import io.barnabas.metadata.topic.ScheduleSettings;
+import io.barnabas.protocol.schedule.ScheduleDetailsRequest;
+import io.barnabas.protocol.schedule.ScheduleDetailsResponse;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Subscription;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +49,11 @@ final class PartitionSchedule extends Subscription {
   private static final long OVERDUE_MS = 1_000;
   private static final Backoff BACKOFF = new Backoff(20, 1_000);
 
+  private static final long LOOKUP_WAIT_MS = 1_000;
+
+  final OtherPartitions others;
+
+  private final FinishedRecords finished;
   private final ScheduleContext context;
   private final Shard shard;
   private final PartitionLeader leader;
@@ -59,10 +66,8 @@ final class PartitionSchedule extends Subscription {
   private final Task scanning;
   private final Task delivering;
 
-  private CompletableFuture<Void> caughtUp = CompletableFuture.completedFuture(null);
-  private long awaitedOffset;
   private long chargedBytes;
-  private long deletableBelow;
+
   private int roundRecords = MAX_ROUND_RECORDS;
   private int failures;
   private long retryAtNs;
@@ -71,6 +76,7 @@ final class PartitionSchedule extends Subscription {
   private Target.Outage outage = Target.Outage.NONE;
   private boolean mayBeInTransaction;
   private boolean hasRetried;
+  private boolean hasSummarized;
   private String scanProblem = "";
   private String deliveryProblem = "";
   private String refusal = "";
@@ -82,15 +88,18 @@ final class PartitionSchedule extends Subscription {
     this.leader = leader;
     this.owner = owner;
     name = leader.log().topicPartition();
-    scan = new LogScan(leader, context.clock());
+    Route route = Route.of(context.image().get(), name, Map.of());
+    scan =
+        new LogScan(
+            leader,
+            context.clock(),
+            route,
+            ScheduleSettings.hasKeyedIds(context.configsOf(name.topic())));
     pending = scan.pending;
     tasks = new Tasks(shard);
-    producer =
-        new DeliveryProducer(
-            context,
-            shard,
-            tasks,
-            Route.of(context.image().get(), name, Map.of()).transactionalId());
+    producer = new DeliveryProducer(context, shard, tasks, route.transactionalId());
+    others = new OtherPartitions(context, shard, tasks, owner.forLookups(), route, scan.placement);
+    finished = new FinishedRecords(context, leader, scan);
     mayBeInTransaction = leader.log().logEndOffset() > leader.log().logStartOffset();
     nextRoundNs = shard.clock().monotonicNs();
     scanning = tasks.loop("schedule scan", BACKOFF, this::scan).runIn(0);
@@ -103,6 +112,10 @@ final class PartitionSchedule extends Subscription {
             .runIn(0);
     tasks.every(
         "schedule cleanup", context.config().storage().retentionCheckIntervalMs(), this::cleanUp);
+    tasks.every(
+        "schedule summary",
+        Math.max(OUTAGE_POLL_MS, context.config().storage().cleanerBackoffMs()),
+        () -> finished.considerSummary(() -> delivering.runWithin(0)));
   }
 
   @Override
@@ -129,9 +142,7 @@ final class PartitionSchedule extends Subscription {
                     return BACKOFF.maxMs();
                   }
                   charge(tasks.isClosed() ? 0 : pending.heapBytes());
-                  if (scan.position() >= awaitedOffset) {
-                    caughtUp.complete(null);
-                  }
+                  scan.wakeWaiters();
                   if (failures == 0 && !scan.isLoading()) {
                     delivering.runWithin(producer.isReady() ? pauseMs() : 0);
                   }
@@ -190,6 +201,17 @@ final class PartitionSchedule extends Subscription {
     if (pending.index.count(Hold.OUTAGE) > 0) {
       var _ = currentTarget();
     }
+    // Parts of a summary take turns with deliveries.
+    TopicImage topic = context.image().get().topics().find(leader.log().identity().topicId());
+    hasSummarized =
+        finished.hasRangeToWrite() && producer.isReady() && (!hasSummarized || pauseMs() > 0);
+    if (hasSummarized && topic != null) {
+      mayBeInTransaction = true;
+      return finished
+          .writeRange(producer, topic, shard.clock().wallMs())
+          .thenRun(() -> mayBeInTransaction = false)
+          .thenApply(_ -> 0L);
+    }
     if (pauseMs() > 0) {
       failures = 0;
       deliveryProblem = "";
@@ -199,21 +221,18 @@ final class PartitionSchedule extends Subscription {
         .inTurn(
             () -> {
               long startNs = shard.clock().monotonicNs();
-              awaitedOffset = leader.log().highWatermark();
-              caughtUp =
-                  isBehind() && !tasks.isClosed()
-                      ? new CompletableFuture<>()
-                      : CompletableFuture.completedFuture(null);
-              return caughtUp.thenCompose(
-                  _ ->
-                      deliverDue(
-                          scan.nowMs()
-                              - Math.ceilDiv(shard.clock().monotonicNs() - startNs, 1_000_000)));
+              return scan.reached(leader.log().highWatermark())
+                  .thenCompose(
+                      _ ->
+                          deliverDue(
+                              scan.nowMs()
+                                  - Math.ceilDiv(
+                                      shard.clock().monotonicNs() - startNs, 1_000_000)));
             })
         .thenApply(
             _ -> {
               failures = 0;
-              return Math.max(1, pauseMs());
+              return finished.hasRangeToWrite() ? 0 : Math.max(1, pauseMs());
             });
   }
 
@@ -263,8 +282,7 @@ final class PartitionSchedule extends Subscription {
     Route route = Route.of(image, name, context.configsOf(name.topic()));
 
     DeliveryRound round =
-        new DeliveryRound(
-            shard, leader.log(), route, target.requireOpen(route), target.maxBatchBytes(), wanted);
+        new DeliveryRound(shard, leader.log(), route, target, scan.placement, wanted);
     return round
         .read()
         .thenCompose(
@@ -335,20 +353,8 @@ final class PartitionSchedule extends Subscription {
     return String.valueOf(Failure.of(failure).message());
   }
 
-  /**
-   * Deletes the log prefix that had no pending records at the previous check. Waiting one check
-   * gives mirrors time to copy that prefix.
-   */
   private void cleanUp() {
-    if (!leader.awaitsLostStart()
-        && deletableBelow > leader.log().logStartOffset()
-        && !TopicLock.isOn(context.configsOf(name.topic()))) {
-      Stages.watch(leader.deleteRecordsBefore(deletableBelow, (int) RETRY_MS));
-    }
-    deletableBelow =
-        Math.min(
-            pending.index.lowestOffset(),
-            Math.min(scan.position(), leader.log().lastStableOffset()));
+    finished.deletePrefix();
     if (!mayBeInTransaction && producer.isReady()) {
       producer.brokers.close();
     }
@@ -373,6 +379,30 @@ final class PartitionSchedule extends Subscription {
         scan.isLoading(),
         problem(),
         next);
+  }
+
+  boolean isLoading() {
+    return scan.isLoading();
+  }
+
+  /**
+   * Another leader gets details only of the whole log, including what was acknowledged with acks=1.
+   * Empty if that takes too long.
+   */
+  CompletionStage<Optional<ScheduleDetailsResponse>> details(ScheduleDetailsRequest request) {
+    others.note(request.fromPartition(), request.placement());
+    long end = request.fromPartition() < 0 ? 0 : leader.log().logEndOffset();
+    CompletableFuture<Void> waited = new CompletableFuture<>();
+    Stages.forward(scan.isLoading() ? Stages.done() : scan.reached(end), waited);
+    if (!waited.isDone()) {
+      Stages.runAfter(
+          waited, shard.timers().schedule(LOOKUP_WAIT_MS, () -> waited.complete(null))::cancel);
+    }
+    return waited.thenApply(
+        _ ->
+            Optional.of(request)
+                .filter(_ -> scan.position() >= end && !tasks.isClosed())
+                .map(scan::details));
   }
 
   String problem() {
@@ -403,7 +433,7 @@ final class PartitionSchedule extends Subscription {
   void close() {
     cancel();
     tasks.close();
-    caughtUp.complete(null);
+    scan.close();
     producer.close(mayBeInTransaction);
     charge(0);
   }

@@ -1,10 +1,15 @@
 package io.barnabas.broker.schedule;
 
+import io.barnabas.protocol.schedule.PendingRange;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +32,10 @@ final class PendingRecords {
   /** How many open transactions hold each committed record. */
   private final Map<Long, Integer> locks = new HashMap<>();
 
+  // Follow-ups that have inherited an id. Any number may share it, until a later claim ends them.
+  private final Map<IdTable.Id, NavigableSet<Long>> followUps = new HashMap<>();
+  private final Map<Long, IdTable.Id> idsOfFollowUps = new HashMap<>();
+
   /**
    * A transaction's latest operation on an id.
    *
@@ -42,6 +51,9 @@ final class PendingRecords {
     /** The offsets of committed records that stop being pending if this transaction commits. */
     final List<Long> ended = new ArrayList<>();
 
+    /** They count among the locks, because other transactions may lock and release them. */
+    final List<Long> followUps = new ArrayList<>(0);
+
     long scheduledCount;
   }
 
@@ -55,6 +67,47 @@ final class PendingRecords {
     }
     if (id != null) {
       claim(producer, id, new Claim(offset, offset));
+    }
+  }
+
+  /**
+   * Gives the record just scheduled an id by which it can be cancelled, but which replaces nothing.
+   */
+  void inherit(long producer, long offset, IdTable.Id id) {
+    followUps.computeIfAbsent(id, _ -> new TreeSet<>()).add(offset);
+    idsOfFollowUps.put(offset, id);
+    if (producer != NO_TRANSACTION) {
+      transactionOf(producer).followUps.add(offset);
+      locks.put(offset, 1);
+    }
+  }
+
+  private List<Long> followUpsBelow(IdTable.Id id, long offset) {
+    NavigableSet<Long> all = followUps.isEmpty() ? null : followUps.get(id);
+    return all == null ? List.of() : List.copyOf(all.headSet(offset));
+  }
+
+  /**
+   * The offsets that a cancellation would end, including those of open transactions. Some may not
+   * be pending.
+   */
+  List<Long> offsetsOf(IdTable.Id id) {
+    List<Long> offsets = new ArrayList<>(followUpsBelow(id, Long.MAX_VALUE));
+    offsets.add(ids.offsetOf(id));
+    open.values().stream()
+        .map(it -> it.claims.get(id))
+        .filter(Objects::nonNull)
+        .forEach(it -> offsets.add(it.record()));
+    return offsets;
+  }
+
+  /** Ends the records that a summary does not list. The cleaner may have removed their receipts. */
+  void retain(PendingRange range) {
+    long[] listed = range.offsets();
+    for (long offset : index.offsetsIn(range.start(), range.end(), Integer.MAX_VALUE)) {
+      if (Arrays.binarySearch(listed, offset) < 0) {
+        remove(offset);
+      }
     }
   }
 
@@ -85,10 +138,12 @@ final class PendingRecords {
       remove(earlier.record());
     }
     lock(transaction, ids.offsetOf(id));
+    followUpsBelow(id, claim.offset()).forEach(it -> lock(transaction, it));
   }
 
   private void apply(IdTable.Id id, Claim claim) {
     remove(claim.record() == NO_RECORD ? ids.offsetOf(id) : ids.put(id, claim.record()));
+    followUpsBelow(id, claim.offset()).forEach(this::remove);
     for (Transaction other : open.values()) {
       Claim rival = other.claims.get(id);
       if (rival != null && rival.offset() < claim.offset()) {
@@ -113,9 +168,10 @@ final class PendingRecords {
     if (transaction == null) {
       return;
     }
+    transaction.followUps.forEach(this::unlock);
     transaction.scheduled.build().forEach(isCommit ? this::release : this::remove);
     for (long record : transaction.ended) {
-      locks.computeIfPresent(record, (_, count) -> count == 1 ? null : count - 1);
+      unlock(record);
       if (isCommit) {
         remove(record);
       } else {
@@ -127,6 +183,10 @@ final class PendingRecords {
     }
   }
 
+  private void unlock(long record) {
+    locks.computeIfPresent(record, (_, count) -> count == 1 ? null : count - 1);
+  }
+
   private void release(long record) {
     index.hold(record, DueIndex.Hold.TRANSACTION, locks.containsKey(record));
   }
@@ -134,6 +194,11 @@ final class PendingRecords {
   void remove(long record) {
     if (record != NO_RECORD) {
       index.remove(record);
+    }
+    IdTable.Id inherited = idsOfFollowUps.isEmpty() ? null : idsOfFollowUps.remove(record);
+    if (inherited != null) {
+      followUps.computeIfPresent(
+          inherited, (_, all) -> all.remove(record) && all.isEmpty() ? null : all);
     }
   }
 
@@ -146,7 +211,7 @@ final class PendingRecords {
   /** Drops stale ids, then returns the estimated heap usage. */
   long heapBytes() {
     ids.sweep();
-    long bytes = index.heapBytes() + ids.heapBytes();
+    long bytes = index.heapBytes() + ids.heapBytes() + 3L * MAPPED_BYTES * idsOfFollowUps.size();
     for (Transaction it : open.values()) {
       bytes +=
           Long.BYTES * it.scheduledCount

@@ -1,16 +1,19 @@
 package io.barnabas.broker.schedule;
 
-import io.barnabas.client.produce.Murmur2;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.topic.ScheduleSettings;
 import java.nio.ByteBuffer;
+import java.util.Locale;
 import java.util.Map;
-import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
-/** A schedule partition, and where its records go. */
+/**
+ * A schedule partition, and where its records go.
+ *
+ * @param partitioner empty to follow the producers
+ */
 record Route(TopicPartition source, int sourcePartitions, String target, String partitioner) {
   static Route of(ClusterImage image, TopicPartition source, Map<String, String> configs) {
     TopicImage topic = image.topics().find(source.topic());
@@ -18,7 +21,11 @@ record Route(TopicPartition source, int sourcePartitions, String target, String 
         source,
         topic == null ? 1 : topic.partitions().size(),
         ScheduleSettings.targetIn(configs),
-        configs.getOrDefault(ScheduleSettings.PARTITIONER, "murmur2").strip());
+        configs
+            .getOrDefault(
+                ScheduleSettings.PARTITIONER,
+                ScheduleSettings.hasKeyedIds(configs) ? "" : "murmur2")
+            .strip());
   }
 
   /** All leaders of the partition use this id, so that a new leader fences the previous leader. */
@@ -45,13 +52,23 @@ record Route(TopicPartition source, int sourcePartitions, String target, String 
   }
 
   int partitionOf(ByteBuffer key, int partitions) {
-    byte[] bytes = new byte[key.remaining()];
-    key.get(key.position(), bytes);
-    if (partitioner.equals("crc32")) {
-      CRC32 crc = new CRC32();
-      crc.update(bytes);
-      return (int) (crc.getValue() % partitions);
-    }
-    return Murmur2.partition(bytes, partitions);
+    KeyHash hash =
+        switch (partitioner) {
+          case "crc32" -> KeyHash.CRC32;
+          case "fnv1a" -> KeyHash.FNV1A;
+          default -> KeyHash.MURMUR2;
+        };
+    return hash.partitionOf(key, partitions);
+  }
+
+  /** The route of one record, with its producer's partitioner unless the topic names one. */
+  Route forKey(@Nullable ByteBuffer key, KeyPlacement placement) {
+    return key == null || !partitioner.isEmpty()
+        ? this
+        : new Route(
+            source,
+            sourcePartitions,
+            target,
+            placement.hashOf(key).name().toLowerCase(Locale.ROOT));
   }
 }

@@ -11,19 +11,16 @@ import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.topic.ScheduleSettings;
 import io.barnabas.protocol.ApiKey;
-import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeProducersRequest;
-import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.record.BatchRule;
 import java.util.Collection;
 import java.util.HashSet;
@@ -130,7 +127,8 @@ public final class ScheduleFeature implements NodeFeature {
                 member.partitions().shards(),
                 shard -> Objects.requireNonNull(services).toBrokers().apply(shard),
                 new TrustedClock(home.clock()),
-                home.stateMemory().of(StateMemory.Kind.SCHEDULED_RECORDS)),
+                home.stateMemory().of(StateMemory.Kind.SCHEDULED_RECORDS),
+                new Refusals(home.clock())),
             member.partitions());
     schedules = loaded;
     if (isRunning) {
@@ -157,7 +155,7 @@ public final class ScheduleFeature implements NodeFeature {
 
   @Override
   public List<FeatureRange> supportedFeatures() {
-    return List.of(FeatureRange.scheduling());
+    return List.of(FeatureRange.scheduling(), FeatureRange.schedulingByKey());
   }
 
   @Override
@@ -174,17 +172,15 @@ public final class ScheduleFeature implements NodeFeature {
     if (!isScheduled(topicConfigs)) {
       return null;
     }
-    Route route = Route.of(image, partition, topicConfigs);
-    if (!call.rights().allow(ResourceType.TOPIC, route.target())) {
-      throw new RefusedException(
-          ErrorCode.TOPIC_AUTHORIZATION_FAILED,
-          "Writing to %s also needs the permission WRITE on its target, the topic %s"
-              .formatted(partition.topic(), route.target()));
+    return Objects.requireNonNull(schedules)
+        .ruleFor(call, Route.of(image, partition, topicConfigs));
+  }
+
+  @Override
+  public void onTopicDeleted(TopicImage topic) {
+    if (schedules != null) {
+      schedules.context.refusals().forget(topic.name());
     }
-    return new ScheduleRule(
-        route,
-        Objects.toString(((ProduceRequest) call.request()).transactionalId(), ""),
-        Objects.requireNonNull(schedules).context);
   }
 
   @Override

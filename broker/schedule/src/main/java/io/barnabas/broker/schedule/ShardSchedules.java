@@ -1,5 +1,6 @@
 package io.barnabas.broker.schedule;
 
+import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.metrics.RecentSamples;
 import io.barnabas.broker.partition.PartitionListener;
 import io.barnabas.environment.ResourceBudget;
@@ -23,6 +24,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The schedule partitions that this broker leads on one shard. To be used on that shard. */
 final class ShardSchedules implements PartitionListener {
@@ -31,8 +33,13 @@ final class ShardSchedules implements PartitionListener {
    */
   private static final long TURN_MS = 1_000;
 
+  private static final long PAUSE_MS = 20;
+
   /** The heap used by a full delivery round for its records, batches and requests. */
   private static final int ROUND_BYTES = 4 << 20;
+
+  /** Created on first use, because the broker may not have its connections yet. */
+  private @Nullable OtherBrokers forLookups;
 
   private final RecentSamples latenessMs;
   private final ScheduleContext context;
@@ -86,8 +93,23 @@ final class ShardSchedules implements PartitionListener {
 
   void onImage(ClusterImage before, ClusterImage after) {
     targets.clear();
+    if (forLookups != null) {
+      forLookups.onImage(before, after);
+    }
     leaders.forEach(this::follow);
     schedules.values().forEach(it -> it.onImage(before, after));
+  }
+
+  CompletionStage<Void> pause() {
+    return Stages.after(shard, PAUSE_MS);
+  }
+
+  /** The connections that this shard's partitions share to look up ids. */
+  OtherBrokers forLookups() {
+    if (forLookups == null) {
+      forLookups = context.connect(shard);
+    }
+    return forLookups;
   }
 
   /** Resolving a topic's configs is slow, so the result is kept until the next image. */
@@ -145,5 +167,8 @@ final class ShardSchedules implements PartitionListener {
   void close() {
     isClosed = true;
     List.copyOf(leaders.keySet()).forEach(this::onEnded);
+    if (forLookups != null) {
+      forLookups.close();
+    }
   }
 }

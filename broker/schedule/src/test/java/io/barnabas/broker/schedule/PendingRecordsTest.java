@@ -4,12 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.console.topics.ScheduleStatus.Entry;
+import io.barnabas.protocol.schedule.PendingRange;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,5 +105,40 @@ class PendingRecordsTest {
     assertThat(pending.index.refusedAfter(5, 2)).map(Entry::offset).containsExactly(6L, 10L);
     pending.index.releaseAll(DueIndex.Hold.OUTAGE);
     assertThat(due()).containsExactly(7L, 4_999L);
+  }
+
+  @Test
+  void anAbortedCancellationDoesNotReleaseTheFollowUpOfAnOpenTransaction() {
+    pending.schedule(7, 0, 5, true, null);
+    pending.inherit(7, 0, id("a"));
+    pending.cancel(8, 1, id("a"));
+    pending.onMarker(8, false);
+    assertThat(due()).isEmpty();
+    pending.onMarker(7, true);
+    assertThat(due()).containsExactly(0L);
+    pending.cancel(NONE, 4, id("a"));
+    assertThat(pending.heapBytes()).isZero();
+  }
+
+  @Test
+  void aSummaryInManyPartsLeavesExactlyWhatItLists() {
+    long[] listed = new Random(1).longs(3_000, 0, 5_000).distinct().sorted().toArray();
+    LongStream.rangeClosed(0, 5_000).forEach(it -> pending.schedule(NONE, it, 5, true, null));
+    for (long end = 0; end < 5_000; ) {
+      long start = end;
+      PendingRange range =
+          PendingRange.read(
+              PendingRange.of(
+                      start,
+                      5_000,
+                      5_000,
+                      Arrays.stream(listed).filter(it -> it >= start).toArray(),
+                      50)
+                  .toBytes());
+      pending.retain(range);
+      end = range.end();
+    }
+    assertThat(pending.index.offsetsIn(0, 5_000, 9_999)).isEqualTo(listed);
+    assertThat(pending.index.contains(5_000)).isTrue();
   }
 }

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class TrustedClockTest implements Clock {
   private long elapsedMs;
+  private long suspendedMs = 7_000;
   private long originMs = 1_000_000_000;
   private final TrustedClock clock = new TrustedClock(this);
 
@@ -45,5 +46,19 @@ class TrustedClockTest implements Clock {
   void aJumpBackIsFollowedAndSoIsItsRepair() {
     assertThat(errorAfter(-3_600_000, 1)).isEqualTo(-3_600_000);
     assertThat(errorAfter(3_600_000, 1)).isZero();
+  }
+
+  @Override
+  public long suspendedMs() {
+    return suspendedMs;
+  }
+
+  @Test
+  void sleepCountsForTimesAndForDelays() {
+    long origin = clock.read().originMs();
+    suspendedMs += 3_599_990;
+    assertThat(errorAfter(3_600_000, 0)).isEqualTo(3_600_000);
+    assertThat(clock.read().originMs()).isEqualTo(origin);
+    assertThat(errorAfter(3_600_000, 0)).isEqualTo(3_600_000);
   }
 }

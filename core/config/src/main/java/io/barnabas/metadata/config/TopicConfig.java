@@ -138,6 +138,17 @@ public final class TopicConfig {
     return compacted;
   }
 
+  @Internal
+  public boolean isSchedule() {
+    return !values.stringOf("schedule.target").isBlank();
+  }
+
+  /** Whether the cleaner removes records: by key, or because a schedule topic has finished them. */
+  @Internal
+  public boolean isCleaned() {
+    return compacted || isSchedule();
+  }
+
   /** Whether old segments are deleted. */
   public boolean isDeleted() {
     return deleted;

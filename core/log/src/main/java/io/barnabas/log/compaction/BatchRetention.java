@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * may hold an older value of their key, which some client can read.
  */
 final class BatchRetention {
-  private final OffsetMap offsets;
+  private final Survivors survivors;
   private final FinishedTransactions transactions;
   private final LastBatches last;
   private final long nowMs;
@@ -33,16 +33,15 @@ final class BatchRetention {
   private @Nullable String firstSkipped;
 
   /**
-   * @param offsets the latest offsets of the keys; records above its end are not judged yet
    * @param last the batches that stay, if need be empty
    */
   BatchRetention(
-      OffsetMap offsets,
+      Survivors survivors,
       FinishedTransactions transactions,
       LastBatches last,
       long nowMs,
       long deleteRetentionMs) {
-    this.offsets = offsets;
+    this.survivors = survivors;
     this.transactions = transactions;
     this.last = last;
     this.nowMs = nowMs;
@@ -64,10 +63,10 @@ final class BatchRetention {
       return retainMarker(batch);
     }
     transactions.pass(batch);
-    if (transactions.isAborted(batch) || offsets.isReplaced(batch)) {
+    if (transactions.isAborted(batch) || survivors.isReplaced(batch)) {
       return withoutRecords(batch, batch.recordCount());
     }
-    if (!batch.isLegacy() && batch.baseOffset() > offsets.latestOffset()) {
+    if (!batch.isLegacy() && batch.baseOffset() > survivors.latestOffset()) {
       return batch.bytes();
     }
     try {
@@ -89,7 +88,7 @@ final class BatchRetention {
             (record, index) -> {
               if (retains(batch, record)) {
                 kept.set(index);
-                if (record.valueBytes() < 0 && record.offset() <= offsets.latestOffset()) {
+                if (survivors.isTombstone(record) && record.offset() <= survivors.latestOffset()) {
                   tombstones.set(index);
                 }
               }
@@ -119,7 +118,7 @@ final class BatchRetention {
         || last.contains(batch)) {
       return batch.bytes();
     }
-    if (batch.recordCount() == 0 || isDue(batch)) {
+    if (batch.recordCount() == 0 || isDue(batch) || survivors.isRedundant(batch)) {
       return null;
     }
     if (batch.hasDeleteHorizon()) {
@@ -131,12 +130,11 @@ final class BatchRetention {
   }
 
   private boolean retains(RecordBatch batch, RecordScanner record) {
-    if (record.offset() > offsets.latestOffset()) {
+    if (record.offset() > survivors.latestOffset()) {
       return true;
     }
-    // Without a key, a record is from a time before the topic was compacted: Kafka drops it too.
-    boolean isLatest = record.keyBytes() >= 0 && !offsets.isReplaced(batch, record);
-    return isLatest && (record.valueBytes() >= 0 || !isDue(batch) || firstSkipped != null);
+    return survivors.keeps(batch, record)
+        && (!survivors.isTombstone(record) || !isDue(batch) || firstSkipped != null);
   }
 
   private boolean isDue(RecordBatch batch) {

@@ -33,15 +33,16 @@ final class CleaningPlanner {
   /** The times in a segment that decide on lags. */
   private record Times(long firstMs, long largestMs) {}
 
-  /** What could be cleaned now; empty if there is nothing dirty. */
-  CompletionStage<Optional<CleaningPlan>> plan(Lane lane) {
-    List<Segment> sealed = sealed();
+  /** What could be cleaned now below an offset, even if none of it is dirty. */
+  CompletionStage<Optional<CleaningPlan>> plan(Lane lane, long endOffset) {
+    List<Segment> sealed = sealed(endOffset);
     int cleanCount = cleanCount(sealed);
-    if (cleanCount == sealed.size()) {
+    if (sealed.isEmpty()) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
     LogConfig.Compaction settings = state.config().compaction();
-    if (settings.minLagMs() <= 0 && settings.maxLagMs() == Long.MAX_VALUE) {
+    if (cleanCount == sealed.size()
+        || (settings.minLagMs() <= 0 && settings.maxLagMs() == Long.MAX_VALUE)) {
       return CompletableFuture.completedFuture(Optional.of(plan(sealed, cleanCount, false)));
     }
     List<SegmentPaths> dirty =
@@ -55,10 +56,10 @@ final class CleaningPlanner {
    * The segments below the last stable offset that are durable: were a record to go for the sake of
    * one that a crash or an abort takes, its key would be gone.
    */
-  private List<Segment> sealed() {
+  private List<Segment> sealed(long endOffset) {
     List<Segment> all = state.segments().all();
     List<Segment> sealed = new ArrayList<>();
-    long settled = Math.min(state.cleanableEnd(), recoveryPoint.getAsLong());
+    long settled = Math.min(endOffset, Math.min(state.cleanableEnd(), recoveryPoint.getAsLong()));
     for (int i = 0; i + 1 < all.size(); i++) {
       if (all.get(i).index() != null || all.get(i + 1).baseOffset() > settled) {
         break;

@@ -2,6 +2,7 @@ package io.barnabas.log.compaction;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
@@ -14,12 +15,15 @@ import io.barnabas.log.segment.Segments;
 import io.barnabas.log.segment.SwapFiles;
 import io.barnabas.record.InvalidBatchException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,16 +43,39 @@ public final class LogCleaner {
   private final CleaningPlanner planner;
   private @Nullable CompletableFuture<Boolean> running;
   private boolean stopped;
+  private final @Nullable Source source;
+  private @Nullable SummarySearch summaries;
 
   /**
    * @param recoveryPoint up to where the log is durable
    */
   public LogCleaner(
       LogState state, SegmentSwap swap, CleanerProgress progress, LongSupplier recoveryPoint) {
+    this(state, swap, progress, recoveryPoint, null);
+  }
+
+  /** Given a source, it cleans schedule partitions too: by their summaries, and not by key. */
+  @Internal
+  public LogCleaner(
+      LogState state,
+      SegmentSwap swap,
+      CleanerProgress progress,
+      LongSupplier recoveryPoint,
+      @Nullable Source source) {
+    this.source = source;
     this.state = state;
     this.swap = swap;
     this.progress = progress;
     this.planner = new CleaningPlanner(state, progress, recoveryPoint);
+  }
+
+  /** The reads and syncs that the search for a summary needs. */
+  @Internal
+  public interface Source {
+    /** Reads at least one batch, if the range has any. */
+    CompletionStage<ByteBuffer> read(long offset, long endOffset);
+
+    CompletionStage<Void> flush();
   }
 
   /** What could be cleaned now, if it is worth the work. */
@@ -57,10 +84,28 @@ public final class LogCleaner {
     if (!config.retention().compact() || progress.isUncleanable() || stopped || running != null) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
-    return planner
-        .plan(lane)
-        .thenApply(
-            found -> found.filter(plan -> plan.isWorthIt(config.compaction().minDirtyRatio())));
+    Predicate<CleaningPlan> isDirty = plan -> plan.isWorthIt(config.compaction().minDirtyRatio());
+    if (!config.compaction().bySummary()) {
+      return planner.plan(lane, Long.MAX_VALUE).thenApply(found -> found.filter(isDirty));
+    }
+    return summaries()
+        .advance(() -> stopped)
+        .thenCompose(end -> planner.plan(lane, stopped ? 0 : end))
+        .thenCompose(
+            found ->
+                found.isEmpty() || isDirty.test(found.get())
+                    ? CompletableFuture.completedStage(found)
+                    : summaries()
+                        .canShrink(found.get(), lane)
+                        .thenApply(can -> found.filter(_ -> can)));
+  }
+
+  private SummarySearch summaries() {
+    if (summaries == null) {
+      summaries =
+          new SummarySearch(state, Objects.requireNonNull(source), progress.cleanedOffset());
+    }
+    return summaries;
   }
 
   /**
@@ -85,8 +130,11 @@ public final class LogCleaner {
     CleaningSlices slices = new CleaningSlices(state.shard(), lane, limits, () -> stopped);
     // What is thrown fails the stage too: else the log would count as being cleaned for ever.
     Stages.whenDone(
-        Stages.attempt(() -> newMap(plan, lane, limits.get()))
-            .thenCompose(map -> pass(plan, map, slices)),
+        Stages.attempt(
+            () ->
+                state.config().compaction().bySummary()
+                    ? passBySummary(plan, lane, slices)
+                    : newMap(plan, lane, limits.get()).thenCompose(map -> pass(plan, map, slices))),
         (end, error) -> {
           running = null;
           Defects.guard(error == null ? () -> onCleaned(plan, slices, end) : () -> onFailed(error));
@@ -99,6 +147,16 @@ public final class LogCleaner {
   public CompletionStage<Void> stop() {
     stopped = true;
     return running == null ? CompletableFuture.completedFuture(null) : running.thenAccept(_ -> {});
+  }
+
+  private CompletionStage<Long> passBySummary(CleaningPlan plan, Lane lane, CleaningSlices slices) {
+    var transactions = new FinishedTransactions(state.segments(), plan.toOffset());
+    return summaries()
+        .clean(
+            plan,
+            lane,
+            pending -> rewrite(plan, plan.toOffset(), retention(pending, transactions), slices))
+        .thenApply(_ -> plan.toOffset());
   }
 
   private CompletionStage<Long> pass(CleaningPlan plan, OffsetMap map, CleaningSlices slices) {
@@ -132,9 +190,9 @@ public final class LogCleaner {
     return lane.submit(_ -> new OffsetMap(slots, limits.loadFactor(), saltHigh, saltLow));
   }
 
-  private BatchRetention retention(OffsetMap map, FinishedTransactions transactions) {
+  private BatchRetention retention(Survivors survivors, FinishedTransactions transactions) {
     return new BatchRetention(
-        map,
+        survivors,
         transactions,
         LastBatches.of(state.producers()),
         state.shard().clock().wallMs(),

@@ -18,7 +18,7 @@ import java.util.BitSet;
  * <p>It also has a bit for each offset whose record a later one has replaced, so that the keys of
  * the dirty part are hashed and looked up only once.
  */
-final class OffsetMap {
+final class OffsetMap implements Survivors {
   /** What {@link #find} gives for a key that is not in the map. */
   static final long NONE = -1;
 
@@ -167,7 +167,8 @@ final class OffsetMap {
   }
 
   /** Whether the header alone shows that all records of a batch are replaced. */
-  boolean isReplaced(RecordBatch batch) {
+  @Override
+  public boolean isReplaced(RecordBatch batch) {
     for (long offset = batch.baseOffset(); offset <= batch.lastOffset(); offset++) {
       if (!isTracked(offset) || !replaced.get((int) (offset - firstOffset))) {
         return false;
@@ -181,7 +182,8 @@ final class OffsetMap {
   }
 
   /** What is not above it has been looked at; {@link #NONE} if nothing has. */
-  long latestOffset() {
+  @Override
+  public long latestOffset() {
     return latestOffset;
   }
 
@@ -229,5 +231,16 @@ final class OffsetMap {
       place = place + LONGS == table.length ? 0 : place + LONGS;
     }
     return place;
+  }
+
+  /** Without a key, a record is from a time before the topic was compacted: Kafka drops it too. */
+  @Override
+  public boolean keeps(RecordBatch batch, RecordScanner record) {
+    return record.keyBytes() >= 0 && !isReplaced(batch, record);
+  }
+
+  @Override
+  public boolean isTombstone(RecordScanner record) {
+    return record.valueBytes() < 0;
   }
 }

@@ -36,7 +36,7 @@ final class AppendCheck {
     boolean keepsTime = messages.timestampType() == TimestampType.CREATE_TIME;
     limits =
         new RecordLimits(
-            config.retention().compact(),
+            config.retention().compact() && !config.compaction().bySummary(),
             keepsTime ? nowMs - messages.timestampBeforeMaxMs() : Long.MIN_VALUE,
             keepsTime ? saturatedAdd(nowMs, messages.timestampAfterMaxMs()) : Long.MAX_VALUE,
             MAX_EXPANDED_BYTES,
@@ -71,8 +71,10 @@ final class AppendCheck {
     CompressionType codec =
         Objects.requireNonNullElse(messages.compressionType(), batch.compression());
     int maxBytes = (int) Math.min(messages.maxBytes(), batch.sizeBytes() + maxGrowthBytes);
-    return RecordValidator.validate(batch, limits, rule)
-        .corrected(codec, messages.compressionLevel(), maxBytes);
+    ByteBuffer valid =
+        RecordValidator.validate(batch, limits, rule)
+            .corrected(codec, messages.compressionLevel(), maxBytes);
+    return rule == null ? valid : rule.stored(valid);
   }
 
   private static ByteBuffer join(List<ByteBuffer> parts) {

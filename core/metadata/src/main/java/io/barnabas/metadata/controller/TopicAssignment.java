@@ -2,6 +2,7 @@ package io.barnabas.metadata.controller;
 
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.topic.ScheduleSettings;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
@@ -9,6 +10,7 @@ import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 
 /** The replicas of a new topic: those the user chose, or as many as the user asked for. */
 record TopicAssignment(BrokerConfig broker, ReplicaPlacer placer) {
@@ -24,7 +26,7 @@ record TopicAssignment(BrokerConfig broker, ReplicaPlacer placer) {
       return manualAssignment(image, topic);
     }
     int partitions =
-        topic.numPartitions() == DEFAULT ? broker.numPartitions() : topic.numPartitions();
+        topic.numPartitions() == DEFAULT ? defaultPartitions(image, topic) : topic.numPartitions();
     if (partitions <= 0) {
       throw new RefusedException(
           ErrorCode.INVALID_PARTITIONS,
@@ -40,6 +42,19 @@ record TopicAssignment(BrokerConfig broker, ReplicaPlacer placer) {
           "Replication factor was set to an invalid non-positive value.");
     }
     return placer.place(image, partitions, factor);
+  }
+
+  /**
+   * With its target's count, a schedule topic's records keep the partition that any client gives
+   * them.
+   */
+  private int defaultPartitions(ClusterImage image, CreatableTopic topic) {
+    return topic.configs().stream()
+        .filter(it -> it.name().equals(ScheduleSettings.TARGET))
+        .findFirst()
+        .map(it -> image.topics().find(Objects.toString(it.value(), "").strip()))
+        .map(it -> it.partitions().size())
+        .orElseGet(broker::numPartitions);
   }
 
   private static List<List<Integer>> manualAssignment(ClusterImage image, CreatableTopic topic) {

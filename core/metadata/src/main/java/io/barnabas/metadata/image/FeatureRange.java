@@ -45,6 +45,14 @@ public record FeatureRange(String name, short lowest, short highest) {
     return new FeatureRange("barnabas.scheduling", (short) 0, (short) 1);
   }
 
+  /**
+   * Nodes register with it if they know what 0.6.0 added to schedule topics, such as ids by key.
+   */
+  @Internal
+  public static FeatureRange schedulingByKey() {
+    return new FeatureRange("barnabas.scheduling.by.key", (short) 0, (short) 1);
+  }
+
   /** A broker registers with it if file names ignore case in one of its log directories. */
   @Internal
   public static FeatureRange caseInsensitiveFiles() {

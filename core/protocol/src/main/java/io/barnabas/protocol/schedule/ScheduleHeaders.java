@@ -1,12 +1,17 @@
 package io.barnabas.protocol.schedule;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.barnabas.environment.Internal;
+import io.barnabas.protocol.primitive.Uuid;
+import java.nio.ByteBuffer;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 
 /**
  * The headers of a schedule topic's records. They are stored, so no later release may read them
@@ -24,6 +29,18 @@ public final class ScheduleHeaders {
 
   /** Added on delivery, such as {@code orders-later-0@17}. */
   public static final String SOURCE = "schedule-source";
+
+  // Copies of the delivered record's headers. They show which headers a follow-up has inherited.
+  public static final String SOURCE_AT = "schedule-source-at";
+  public static final String SOURCE_ID = "schedule-source-id";
+
+  /** The partition for which a receipt was written. Checked only when the receipt is produced. */
+  public static final String LOG = "schedule-log";
+
+  /** A {@link PendingRange} on a transactional receipt. */
+  public static final String PENDING = "schedule-pending";
+
+  public static final int MAX_DONE_OFFSETS = 10_000;
 
   public static final Duration MAX_DELAY = Duration.ofDays(366);
 
@@ -45,18 +62,11 @@ public final class ScheduleHeaders {
    */
   public static long delayMs(String value) {
     String text = unquoted(value);
-    double delayMs = 0;
-    int end = 0;
-    for (Matcher part = PART.matcher(text); part.find(); end = part.end()) {
-      delayMs += Double.parseDouble(part.group(1)) * unitMs(part.group(2));
-    }
-    if (!text.equals("0") && (end == 0 || end < text.length())) {
-      try {
-        delayMs = (double) Duration.parse(text).plusNanos(999_999).toMillis();
-      } catch (DateTimeException | ArithmeticException e) {
-        throw invalid(
-            DELAY, value, "is not a delay with a unit, such as 500ms, 90s, 30m, 1h30m or 7d");
-      }
+    double plainMs = plainDelayMs(text);
+    double delayMs = Double.isNaN(plainMs) ? LibrarySpellings.delayMs(text) : plainMs;
+    if (Double.isNaN(delayMs)) {
+      throw invalid(
+          DELAY, value, "is not a delay with a unit, such as 500ms, 90s, 30m, 1h30m or 7d");
     }
     if (delayMs > (double) MAX_DELAY.toMillis()) {
       throw invalid(DELAY, value, "is above the limit of " + MAX_DELAY.toDays() + " days");
@@ -64,14 +74,29 @@ public final class ScheduleHeaders {
     return (long) Math.ceil(Math.max(0, delayMs));
   }
 
-  private static double unitMs(String unit) {
-    return switch (unit) {
-      case "ms" -> 1;
-      case "s" -> 1e3;
-      case "m", "min" -> 6e4;
-      case "h" -> 3.6e6;
-      default -> 8.64e7;
-    };
+  /** Whether 0.5.0 can read a valid delay or time too. */
+  public static boolean isPlain(String value, boolean isDelay) {
+    String text = unquoted(value);
+    return !value.contains("{")
+        && (isDelay ? !Double.isNaN(plainDelayMs(text)) : LibrarySpellings.time(text).equals(text));
+  }
+
+  private static double plainDelayMs(String text) {
+    double delayMs = 0;
+    int end = 0;
+    for (Matcher part = PART.matcher(text); part.find(); end = part.end()) {
+      delayMs += Double.parseDouble(part.group(1)) * LibrarySpellings.unitMs(part.group(2));
+    }
+    if (text.equals("0") || (end > 0 && end == text.length())) {
+      return delayMs;
+    }
+    try {
+      return text.contains("P") || text.contains("p")
+          ? (double) Duration.parse(text).plusNanos(999_999).toMillis()
+          : Double.NaN;
+    } catch (DateTimeException | ArithmeticException e) {
+      return Double.NaN;
+    }
   }
 
   /**
@@ -79,8 +104,8 @@ public final class ScheduleHeaders {
    * remedy.
    */
   public static long timeMs(String value) {
-    String text = unquoted(value);
     try {
+      String text = LibrarySpellings.time(unquoted(value));
       if (text.indexOf(':') >= 0) {
         return Math.max(
             0,
@@ -106,6 +131,33 @@ public final class ScheduleHeaders {
     }
   }
 
+  /** The value of {@link #LOG}. */
+  public static ByteBuffer logName(Uuid topicId, int partition) {
+    return UTF_8.encode(topicId + "/" + partition);
+  }
+
+  /**
+   * Reads the value of {@link #DONE}; throws an {@link IllegalArgumentException} if it is
+   * malformed.
+   */
+  public static long[] doneOffsets(String text) {
+    LongStream.Builder offsets = LongStream.builder();
+    int count = 0;
+    for (String range : text.split(",", -1)) {
+      int dash = range.indexOf('-');
+      long last = Long.parseLong(range.substring(dash + 1));
+      for (long offset = dash < 0 ? last : Long.parseLong(range.substring(0, dash));
+          offset <= last;
+          offset++) {
+        if (++count > MAX_DONE_OFFSETS) {
+          throw new IllegalArgumentException("schedule-done names too many offsets");
+        }
+        offsets.add(offset);
+      }
+    }
+    return offsets.build().toArray();
+  }
+
   /** Rejects a time too far in the future, such as a timestamp given in microseconds. */
   public static void requireWithinLimit(long timeMs, long nowMs) {
     if (timeMs > nowMs + MAX_DELAY.toMillis()) {
@@ -118,7 +170,8 @@ public final class ScheduleHeaders {
 
   /** Spring's header mapper writes some types as JSON strings. */
   private static String unquoted(String value) {
-    String text = value.length() > MAX_CHARS ? "" : value.strip();
+    String inner = LibrarySpellings.unwrapped(value);
+    String text = inner.length() > MAX_CHARS ? "" : inner.strip();
     return text.length() > 1 && text.startsWith("\"") && text.endsWith("\"")
         ? text.substring(1, text.length() - 1)
         : text;

@@ -1,5 +1,7 @@
-/** The record headers of scheduled messages. */
+/** What schedule topics store, and what their leaders report. */
+@Internal
 @NullMarked
 package io.barnabas.protocol.schedule;
 
+import io.barnabas.environment.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -149,6 +149,10 @@ public enum Metric {
   SCHEDULE_IDLE_CPU("… CPU of their leader", "% of a core", 1),
   SCHEDULE_FOLLOWER_CPU("… CPU of a follower", "% of a core", 1),
   SCHEDULE_FAILOVER("… from kill -9 of their leader to the next delivery", "s", 1),
+  SCHEDULE_CLEANED_SEGMENTS(
+      "one pending record before 5 GB of delivered ones: segments after a minute", "", 0),
+  SCHEDULE_CLEANED_SIZE("… their size", "MB", 0),
+  SCHEDULE_CLEANED_FAILOVER("… from kill -9 of the leader to the next delivery", "s", 1),
   HTTP_RATE("HTTP proxy: 1,000 kept-alive clients, one record a request", "requests/s", 0),
   HTTP_CPU("HTTP proxy: the broker's CPU time for each", "µs", 0),
   HTTP_FAILED("HTTP proxy: failed requests, with the warm-up", "", 0),

@@ -188,6 +188,7 @@ public record Rows(int coldGigabytes, int restartGigabytes, CloudVolume.Kind vol
             new HttpRow(),
             new ConsoleRow(),
             new ScheduleRow(),
+            new ScheduleRow.Cleaning(),
             new ValidationRow(),
             new MirrorRow(coldGigabytes * GIGABYTE),
             new IdleMirrorRow(10_000),

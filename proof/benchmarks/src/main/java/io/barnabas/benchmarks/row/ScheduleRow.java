@@ -11,6 +11,8 @@ import io.barnabas.benchmarks.server.ThreeNodes;
 import io.barnabas.benchmarks.wire.AdminConnection;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -22,6 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntToLongFunction;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -66,6 +69,50 @@ record ScheduleRow() implements Row {
     try (ThreeNodes nodes = ThreeNodes.start(session.contestant(), session.data());
         Clients clients = new Clients(nodes.node(1), Map.of(0, ThreeNodes.IDS))) {
       failOver(session, nodes, clients);
+    }
+  }
+
+  /** One distant record, and 5 GB of delivered ones behind it. */
+  record Cleaning() implements Row {
+    private static final int VALUE_BYTES = 50_000;
+    private static final int RECORDS = 100_000;
+
+    /** Enough for a summary and two cleanings at the default back-off. */
+    private static final Duration REST = Duration.ofMinutes(1);
+
+    @Override
+    public String name() {
+      return "schedule-cleaning";
+    }
+
+    @Override
+    public void measure(Session session) throws IOException {
+      if (!(session.contestant() instanceof Barnabas)) {
+        return;
+      }
+      try (ThreeNodes nodes = ThreeNodes.start(session.contestant(), session.data());
+          Clients clients = new Clients(nodes.node(1), Map.of(0, ThreeNodes.IDS))) {
+        long startMs = System.currentTimeMillis();
+        clients.schedule(1, _ -> startMs + TimeUnit.DAYS.toMillis(30));
+        for (int step = 0; step < 100; step++) {
+          clients.schedule(RECORDS / 100, new byte[VALUE_BYTES], _ -> startMs);
+          clients.read(RECORDS / 100, _ -> {});
+        }
+        long endNs = System.nanoTime() + REST.toNanos();
+        while (System.nanoTime() < endNs) {
+          LockSupport.parkNanos(endNs - System.nanoTime());
+        }
+        try (Stream<Path> files = Files.list(nodes.node(0).folder().resolve("data/later-0"))) {
+          LongSummaryStatistics segments =
+              files
+                  .filter(it -> it.toString().endsWith(".log"))
+                  .mapToLong(it -> it.toFile().length())
+                  .summaryStatistics();
+          session.record(Metric.SCHEDULE_CLEANED_SEGMENTS, (double) segments.getCount());
+          session.record(Metric.SCHEDULE_CLEANED_SIZE, segments.getSum() / 1e6);
+        }
+        session.record(Metric.SCHEDULE_CLEANED_FAILOVER, secondsToFailOver(nodes.node(0), clients));
+      }
     }
   }
 
@@ -115,8 +162,12 @@ record ScheduleRow() implements Row {
     }
 
     void schedule(int count, IntToLongFunction dueMs) {
+      schedule(count, VALUE, dueMs);
+    }
+
+    void schedule(int count, byte[] value, IntToLongFunction dueMs) {
       for (int i = 0; i < count; i++) {
-        var record = new ProducerRecord<byte[], byte[]>("later", VALUE);
+        var record = new ProducerRecord<byte[], byte[]>("later", value);
         record.headers().add("schedule-at", Long.toString(dueMs.applyAsLong(i)).getBytes(UTF_8));
         var _ = producer.send(record);
       }
@@ -210,10 +261,14 @@ record ScheduleRow() implements Row {
     session.record(
         Metric.SCHEDULE_FOLLOWER_CPU,
         100 * (nodes.node(2).figures().cpuSeconds() - followerSeconds) / STEADY_SECONDS);
+    session.record(Metric.SCHEDULE_FAILOVER, secondsToFailOver(leader, clients));
+  }
+
+  private static double secondsToFailOver(BrokerProcess leader, Clients clients) {
     long killedNs = System.nanoTime();
     leader.kill();
-    clients.schedule(1, _ -> startMs);
+    clients.schedule(1, _ -> System.currentTimeMillis());
     clients.read(1, _ -> {});
-    session.record(Metric.SCHEDULE_FAILOVER, (System.nanoTime() - killedNs) / 1e9);
+    return (System.nanoTime() - killedNs) / 1e9;
   }
 }

@@ -153,7 +153,7 @@ class OrderDeadlinesTest {
         Command.run(
             "order\n",
             List.of(
-                "kcat -P -b %s -t deadlines -X partitioner=murmur2_random -X enable.idempotence=true -k %s %s"
+                "kcat -P -b %s -t deadlines -X enable.idempotence=true -k %s %s"
                     .formatted(servers, order, headers)
                     .split(" ")));
     assertThat(run.exitCode()).as("%s", run).isZero();

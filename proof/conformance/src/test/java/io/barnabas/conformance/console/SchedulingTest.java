@@ -4,95 +4,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.conformance.group.Eventually;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 
 /** Scheduled messages as Kafka's clients, our library, the HTTP proxy and the console see them. */
-class SchedulingTest extends BrowsedBroker {
-  private KafkaProducer<String, String> producer(Map<String, ?> more) {
-    return new KafkaProducer<>(client(more), new StringSerializer(), new StringSerializer());
-  }
-
-  private void create(String topic, int partitions, Map<String, String> configs) throws Exception {
-    admin
-        .createTopics(List.of(new NewTopic(topic, partitions, (short) 1).configs(configs)))
-        .all()
-        .get();
-  }
-
-  /** Creates a target, and its schedule topic with the suffix "-later". */
-  private void createPair(String target, int partitions) throws Exception {
-    create(target, partitions, Map.of());
-    create(target + "-later", partitions, Map.of("schedule.target", target));
-  }
-
-  private void configure(String topic, String name, String value) throws Exception {
-    admin
-        .incrementalAlterConfigs(
-            Map.of(
-                new ConfigResource(ConfigResource.Type.TOPIC, topic),
-                List.of(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET))))
-        .all()
-        .get();
-  }
-
-  /** The headers are written as "delay=1s id=7". */
-  private static ProducerRecord<String, String> later(
-      String target, String key, String value, String headers) {
-    var record = new ProducerRecord<>(target + "-later", key, value);
-    Stream.of(headers.split(" "))
-        .map(it -> it.split("=", 2))
-        .forEach(it -> record.headers().add("schedule-" + it[0], it[1].getBytes(UTF_8)));
-    return record;
-  }
-
-  private List<ConsumerRecord<String, String>> read(String topic, int count) {
-    List<ConsumerRecord<String, String>> read = new ArrayList<>();
-    try (var consumer =
-        new KafkaConsumer<>(
-            client(Map.of("auto.offset.reset", "earliest", "fetch.max.wait.ms", 20)),
-            new StringDeserializer(),
-            new StringDeserializer())) {
-      consumer.assign(
-          consumer.partitionsFor(topic).stream()
-              .map(it -> new TopicPartition(topic, it.partition()))
-              .toList());
-      Eventually.holds(
-          () -> {
-            consumer.poll(Duration.ofMillis(100)).forEach(read::add);
-            return read.size() >= count;
-          },
-          () -> read);
-    }
-    return read;
-  }
-
+class SchedulingTest extends SchedulingBroker {
   @Test
   void recordsComeByTheirTimeUnlessTheyAreCancelledOrReplaced() throws Exception {
     createPair("plain", 1);
@@ -170,14 +98,6 @@ class SchedulingTest extends BrowsedBroker {
               (headers, reason) ->
                   assertThatThrownBy(() -> producer.send(later("bad", null, "v", headers)).get())
                       .hasMessageContainingAll("InvalidRecordException", reason));
-      var cancel = later("bad", "k", "", "cancel=7");
-      int elsewhere = (producer.send(cancel).get().partition() + 1) % 3;
-      assertThatThrownBy(
-              () ->
-                  producer
-                      .send(new ProducerRecord<>("bad-later", elsewhere, "k", "", cancel.headers()))
-                      .get())
-          .hasMessageContaining("murmur2_random");
     }
   }
 
@@ -192,7 +112,9 @@ class SchedulingTest extends BrowsedBroker {
             "cleanup.policy",
             "compact",
             "schedule.target",
-            "")
+            "",
+            "schedule.id.scope",
+            "topic")
         .forEach(
             (name, value) ->
                 assertThatThrownBy(() -> configure("kept-later", name, value))
@@ -271,7 +193,7 @@ class SchedulingTest extends BrowsedBroker {
     assertThat(read("shop", 1)).map(ConsumerRecord::value).containsExactly("4");
     logIn("sue", "ALL TOPIC shop-later");
     open("/topics/shop-later");
-    browser.click("Scheduled");
+
     browser.see("Pending: 2");
     browser.clickOn("//tbody/tr[1][td = '%s']//button".formatted(MARKUP));
     assertThat(call("DELETE", "/api/topics/shop-later/scheduled/0/0", ""))
@@ -282,24 +204,10 @@ class SchedulingTest extends BrowsedBroker {
     assertAudited("sue", "cancel scheduled message");
   }
 
-  private String post(String topic, String records) throws Exception {
-    try (HttpClient http = HttpClient.newHttpClient()) {
-      return http.send(
-              HttpRequest.newBuilder(
-                      URI.create("http://localhost:" + proxyPort + "/topics/" + topic))
-                  .header("Content-Type", "application/vnd.kafka.json.v2+json")
-                  .POST(
-                      HttpRequest.BodyPublishers.ofString(
-                          ("{'records':[" + records + "]}").replace('\'', '"')))
-                  .build(),
-              HttpResponse.BodyHandlers.ofString())
-          .body();
-    }
-  }
-
   @Test
   void aCallerOfTheProxyIsNotRefusedForAnothersRecord() throws Exception {
     createPair("shared", 2);
+
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var responses =
           IntStream.range(0, 60)
@@ -332,5 +240,111 @@ class SchedulingTest extends BrowsedBroker {
     }
     configure("paused-later", "schedule.paused", "false");
     assertThat(read("paused", 9)).map(ConsumerRecord::value).containsOnly("unpaid");
+  }
+
+  @Test
+  void kcatKeepsItsPartitionsAndCancelsJavasRecordsAfterThePartitionerIsChanged() throws Exception {
+    create("mixed", 6, Map.of());
+    create("mixed-later", -1, Map.of("schedule.target", "mixed"));
+    String lines = IntStream.range(0, 30).mapToObj(it -> it + ":v\n").collect(Collectors.joining());
+    kcat(lines, "-t mixed");
+    kcat(lines, "-t mixed-later -H schedule-delay=0");
+    assertThat(read("mixed", 60).stream().map(it -> it.key() + "@" + it.partition()).distinct())
+        .hasSize(30);
+    kcat(lines, "-t mixed-later -H schedule-delay=30m -H schedule-id=of-kcat");
+    try (var producer = producer(Map.of("transactional.id", "mixed"))) {
+      producer.initTransactions();
+      producer.beginTransaction();
+      for (int key = 0; key < 30; key++) {
+        producer.send(later("mixed", "" + key, "v", "delay=30m id=of-java")).get();
+      }
+      producer.commitTransaction();
+      producer.beginTransaction();
+      assertThatThrownBy(
+              () -> {
+                for (int key = 0; key < 30; key++) {
+                  producer.send(later("mixed", "" + key, "", "cancel=of-kcat")).get();
+                }
+              })
+          .hasMessageContaining("outside the transaction");
+      producer.abortTransaction();
+    }
+    awaitPending("mixed", 60);
+    configure("mixed-later", "schedule.partitioner", "crc32");
+    kcat(lines, "-t mixed-later -H schedule-cancel=of-java");
+    kcat(lines, "-t mixed-later -H schedule-cancel=of-kcat");
+    awaitPending("mixed", 0);
+  }
+
+  @Test
+  void anImportSchedulesOnlyWhatWasPendingAndTheConsoleFindsIt() throws Exception {
+    createPair("original", 1);
+    createPair("copy", 1);
+    try (var producer = producer(Map.of())) {
+      for (String headers :
+          List.of(
+              "delay=1h id=replaced",
+              "delay=0 id=replaced",
+              "delay=2h id=wanted",
+              "delay=1h id=gone",
+              "cancel=gone",
+              "delay=9d",
+              "delay=0")) {
+        producer.send(later("original", "key", headers, headers)).get();
+      }
+      producer.send(later("copy", "earlier", "v", "delay=20m")).get();
+    }
+    awaitPending("original", 2);
+    String copy =
+        "return fetch('/api/topics/original-later/export%s').then(it => it.text()).then(body => fetch('/api/topics/copy-later/import', {method: 'POST', body})).then(it => it.text())";
+    assertThat(browser.run(copy.replace("%s", "?all=true"))).contains("nothing was sent");
+    assertThat(browser.run(copy.replace("%s", ""))).isEqualTo("2");
+    open("/topics?search=copy");
+    browser.see("Delivers to copy");
+    open("/topics/copy");
+    browser.click("Scheduled in copy-later");
+    browser.see("Pending: 3");
+    browser.await("//li[b = '1' and span = '< 6 h']");
+    browser.keep("pending.png");
+    browser.search("wanted\n");
+    browser.await("//tbody[count(tr) = 1]/tr[td = 'wanted']");
+    assertThat(call("GET", "/api/topics/original-later/scheduled?search=key", ""))
+        .contains("\"total\":2", "\"isPartial\":false");
+  }
+
+  @Test
+  void theTargetsSchemaAppliesWhenARecordIsScheduled() throws Exception {
+    logIn("root");
+    int id = register("typed-value", "message A { optional int32 a = 1; }");
+    int ofSchedule = register("typed-later-value", "message B {}");
+    create("typed", 1, Map.of("confluent.value.schema.validation", "true"));
+    create("typed-later", 1, Map.of("schedule.target", "typed"));
+    try (var producer = producer(Map.of("client.id", MARKUP))) {
+      for (String value : List.of("plain text", "\0\0\0\0" + (char) ofSchedule + "\0")) {
+        assertThatThrownBy(() -> producer.send(later("typed", "k", value, "delay=1h")).get())
+            .hasMessageContainingAll("register the schema", "typed-value");
+      }
+      producer.send(later("typed", "k", "plain text", "cancel=any")).get();
+    }
+    awaitPending("typed", 0);
+    browser.await("//tr[td = '%s' and contains(., 'has no schema id')]".formatted(MARKUP));
+    browser.keep("refusals.png");
+    browser.click("Produce message…");
+    browser.type("delay", "100ms");
+    browser.type("value", "{\"a\": 1}");
+    browser.keep("delay.png");
+    browser.submit("Produce");
+    assertThat(read("typed", 1))
+        .map(ConsumerRecord::value)
+        .containsExactly("\0\0\0\0" + (char) id + "\0\b\1");
+  }
+
+  private int register(String subject, String schema) throws Exception {
+    return Integer.parseInt(
+        call(
+                "POST",
+                "/api/subjects/" + subject + "/versions",
+                "{'type':'PROTOBUF','schema':'%s'}".formatted(schema))
+            .replaceAll("\\D", ""));
   }
 }

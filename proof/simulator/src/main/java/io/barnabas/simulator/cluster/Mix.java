@@ -150,12 +150,13 @@ public record Mix(
 
   /**
    * Adapts this mix for scheduled messages: drops the applications that no accident needs, and
-   * enables backup if there is a bucket.
+   * enables the cleaner, and backup if there is a bucket.
    */
   public Mix forSchedules() {
     Set<Feature> kept = EnumSet.allOf(Feature.class);
     kept.removeIf(it -> !has(it) || OF_APPLICATIONS.contains(it));
     accidents.forEach(it -> kept.addAll(it.needs()));
+    kept.add(Feature.COMPACTION);
     Set<Tiering.Option> options = EnumSet.of(Tiering.Option.BACKUP);
     options.addAll(tiering.options());
     return new Mix(

@@ -1,5 +1,8 @@
 package io.barnabas.simulator.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.client.produce.Murmur2;
 import io.barnabas.simulator.SavedState;
 import io.barnabas.simulator.Violation;
 import java.nio.ByteBuffer;
@@ -11,7 +14,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScheduleLedger {
   public static final String SOURCE = "later";
   public static final String TARGET = "now";
+  private static final String KEY_PREFIX = "scheduled-";
 
   enum Fate {
     MUST_COME,
@@ -36,6 +42,11 @@ public final class ScheduleLedger {
     final boolean isDelay;
     Fate fate = Fate.MAY_COME;
     long offset = -1;
+
+    /** Set if the record has an id. */
+    @Nullable ByteBuffer key;
+
+    boolean mayRepeat;
 
     private Item(int number, int partition, long earliestMs, boolean isDelay) {
       this.number = number;
@@ -68,6 +79,44 @@ public final class ScheduleLedger {
     return number % 3 == 0;
   }
 
+  /** A key that Java's partitioner puts into the partition. */
+  static ByteBuffer keyFor(Item item, int partitions) {
+    return IntStream.iterate(0, it -> it + 1)
+        .mapToObj(it -> (KEY_PREFIX + item.number + "-" + it).getBytes(UTF_8))
+        .filter(it -> Murmur2.partition(it, partitions) == item.partition)
+        .findFirst()
+        .map(ByteBuffer::wrap)
+        .orElseThrow();
+  }
+
+  static boolean isKey(ByteBuffer key) {
+    return UTF_8.decode(key.duplicate()).toString().startsWith(KEY_PREFIX);
+  }
+
+  /**
+   * Notes what a mirror is about to have copied. The result takes the time of its failover. Only
+   * records that were scheduled, cancelled or due in between may then be lost, and only the due
+   * ones repeated.
+   */
+  public LongConsumer beforeFailover(List<StoredLog> target) {
+    Set<Integer> delivered =
+        target.stream()
+            .flatMap(it -> it.committed(Long.MAX_VALUE).stream())
+            .map(it -> numberIn(it.value()))
+            .collect(Collectors.toSet());
+    List<Fate> copied = items.stream().map(it -> it.fate).toList();
+    return failoverMs -> {
+      for (Item item : items) {
+        item.mayRepeat = !delivered.contains(item.number) && !isBeforeDue(item, failoverMs);
+        if (item.number >= copied.size()
+            || copied.get(item.number) != item.fate
+            || (item.mayRepeat && item.fate == Fate.MUST_COME)) {
+          item.fate = Fate.MAY_COME;
+        }
+      }
+    };
+  }
+
   static int numberIn(@Nullable ByteBuffer value) {
     return Objects.requireNonNull(value).duplicate().getInt();
   }
@@ -98,15 +147,16 @@ public final class ScheduleLedger {
       Map<List<Long>, Long> lastOffsets = new HashMap<>();
       for (StoredLog.Stored record : log.committed(Long.MAX_VALUE)) {
         Item item = items.get(numberIn(record.value()));
-        if (!seen.add(item.number)) {
+        if (!seen.add(item.number) && !item.mayRepeat) {
           throw new Violation(item + " is delivered twice");
         }
         if (item.fate == Fate.MUST_NOT_COME) {
           throw new Violation(item + " is delivered, but was cancelled or aborted");
         }
         if (!item.isDelay
+            && !item.mayRepeat
             && item.offset >= 0
-            && !hasId(item.number)
+            && item.key == null
             && lastOffsets.merge(
                     List.of((long) item.partition, item.earliestMs), item.offset, Math::max)
                 != item.offset) {

@@ -46,6 +46,7 @@ public final class ScheduleWorkload implements ClusterWorkload {
   private final ClusterClients clients;
   private final SeededRandomness chance;
   private final List<Item> cancellable = new ArrayList<>();
+  private final int maxDelayMs;
   private int producers = 2;
   private boolean isFinished;
 
@@ -53,7 +54,8 @@ public final class ScheduleWorkload implements ClusterWorkload {
   private record Batch(
       int partition, RecordBatchBuilder records, List<Item> added, List<Item> ended) {}
 
-  public ScheduleWorkload(Site site, ScheduleLedger ledger) {
+  public ScheduleWorkload(Site site, ScheduleLedger ledger, int maxDelayMs) {
+    this.maxDelayMs = maxDelayMs;
     this.site = site;
     this.ledger = ledger;
     clients = site.newClients();
@@ -95,17 +97,20 @@ public final class ScheduleWorkload implements ClusterWorkload {
         chance.nextLong(maxPauseMs * 1_000_000L), clients.isRunning() ? step : () -> producers--);
   }
 
-  private Batch nextBatch() {
+  /** With {@code mayStray}, it may cancel or replace a record of another partition. */
+  private Batch nextBatch(boolean mayStray) {
     Item old = cancellable.isEmpty() || chance.chance(400) ? null : cancellable.removeLast();
     Batch batch =
         new Batch(
-            old == null ? chance.nextInt(partitionsOf(ScheduleLedger.SOURCE)) : old.partition,
+            old == null || (mayStray && chance.chance(300))
+                ? chance.nextInt(partitionsOf(ScheduleLedger.SOURCE))
+                : old.partition,
             new RecordBatchBuilder(),
             new ArrayList<>(),
             Stream.ofNullable(old).toList());
     for (int left = chance.nextInt(4); left >= 0; left--) {
       boolean isDelay = chance.chance(500);
-      long delayMs = chance.nextInt(chance.oneOf(List.of(20, 1_000, 1_000, 8_000)));
+      long delayMs = chance.nextInt(chance.oneOf(List.of(20, 1_000, 1_000, maxDelayMs)));
       Item item =
           ledger.add(
               batch.partition,
@@ -118,21 +123,22 @@ public final class ScheduleWorkload implements ClusterWorkload {
                       ? header("schedule-delay", delayMs + "ms")
                       : header("schedule-at", item.earliestMs)));
       if (ScheduleLedger.hasId(item.number)) {
-        headers.add(header("schedule-id", item.number));
+        item.key = ScheduleLedger.keyFor(item, partitionsOf(ScheduleLedger.SOURCE));
+        headers.add(header("schedule-id", ID));
       } else if (old != null && chance.chance(300)) {
-        headers.add(header("schedule-id", old.number));
+        item.key = old.key;
+        headers.add(header("schedule-id", ID));
         old = null;
       }
       batch.records.add(
           clients.nowMs(),
-          null,
+          item.key,
           ByteBuffer.allocate(Integer.BYTES).putInt(0, item.number),
           headers);
       batch.added.add(item);
     }
     if (old != null) {
-      batch.records.add(
-          clients.nowMs(), null, null, List.of(header("schedule-cancel", old.number)));
+      batch.records.add(clients.nowMs(), old.key, null, List.of(header("schedule-cancel", ID)));
     }
     return batch;
   }
@@ -155,7 +161,7 @@ public final class ScheduleWorkload implements ClusterWorkload {
   }
 
   private void write(ClusterClients.Connections connections) {
-    Batch batch = nextBatch();
+    Batch batch = nextBatch(true);
     doubt(batch);
     produce(
         connections,
@@ -218,7 +224,7 @@ public final class ScheduleWorkload implements ClusterWorkload {
             next.run();
             return;
           }
-          Batch batch = nextBatch();
+          Batch batch = nextBatch(false);
           batch.added.forEach(it -> it.fate = Fate.MUST_NOT_COME);
           batch
               .records
@@ -297,6 +303,10 @@ public final class ScheduleWorkload implements ClusterWorkload {
   @Override
   public void finish(Patience patience) {
     patience.require(() -> producers == 0, "A producer of the schedule topic hangs");
+  }
+
+  public long nowMs() {
+    return clients.nowMs();
   }
 
   public void stopWatching() {

@@ -197,8 +197,9 @@ public record StoredLog(String name, List<RecordBatch> batches) {
 
   private Set<Long> latestOfKeys(long belowOffset) {
     Map<ByteBuffer, Long> latest = new HashMap<>();
+    // A schedule topic is not cleaned by key. ScheduleLedger checks what it delivers.
     committed(belowOffset).stream()
-        .filter(it -> it.key() != null)
+        .filter(it -> it.key() != null && !ScheduleLedger.isKey(it.key()))
         .forEach(it -> latest.put(it.key(), it.offset()));
     return new TreeSet<>(latest.values());
   }

@@ -83,6 +83,8 @@ public record Tiering(
     }
     if (has(Option.BACKUP)) {
       settings.put("remote.backup.enable", "true");
+      // With a failing store, the default would outlast the time that a run allows for a restart.
+      settings.put("remote.backup.shutdown.timeout.ms", "20000");
       settings.put("remote.backup.retention.ms", Integer.toString(windowMs));
       settings.put("remote.backup.key", "A".repeat(43));
       settings.put("remote.backup.max.lag.ms", Integer.toString(BACKUP_LAG_MS));

@@ -48,10 +48,10 @@ final class MixedRun {
               .map(it -> new Migration(scene, storms, it, clusters, this::interlude));
       Applications applications = migration.map(Migration::run).orElseGet(this::startApplications);
       Optional<Schedules> schedules =
-          hasSchedules ? Optional.of(new Schedules(scene, clusters)) : Optional.empty();
+          hasSchedules ? Optional.of(new Schedules(scene, clusters, 8_000)) : Optional.empty();
       schedules
           .filter(_ -> clusters.size() > 1)
-          .ifPresent(it -> it.cutOver(storms, clusters.getLast()));
+          .ifPresent(it -> it.moveTo(storms, clusters.getLast(), scene.chance().chance(500)));
       for (SiteClient cluster : clusters) {
         giveCommands(cluster);
         storms.awaitCalm();

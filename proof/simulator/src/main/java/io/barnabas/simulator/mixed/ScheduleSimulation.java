@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * A schedule topic under all faults of the mixed simulation. Every fourth seed restores it from a
- * backup, and every eighth cuts it over to a mirror.
+ * backup, and every eighth cuts or fails it over to a mirror.
  */
 public final class ScheduleSimulation implements Simulation {
   @Override

@@ -204,7 +204,15 @@ final class SiteClient {
     return listOffset(partition, -1);
   }
 
+  long stableOffset(Partition partition) {
+    return listOffset(partition, -1, (byte) 1);
+  }
+
   private long listOffset(Partition partition, long timestamp) {
+    return listOffset(partition, timestamp, (byte) 0);
+  }
+
+  private long listOffset(Partition partition, long timestamp, byte isolation) {
     return insist(
             () -> {
               var wanted =
@@ -219,7 +227,10 @@ final class SiteClient {
               return ask(
                       leader(partition),
                       7,
-                      new ListOffsetsRequest().replicaId(-1).topics(List.of(topic)),
+                      new ListOffsetsRequest()
+                          .isolationLevel(isolation)
+                          .replicaId(-1)
+                          .topics(List.of(topic)),
                       ListOffsetsResponse.class)
                   .map(it -> it.topics().getFirst().partitions().getFirst());
             },

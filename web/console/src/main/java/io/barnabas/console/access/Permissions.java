@@ -184,6 +184,7 @@ public record Permissions(AuditSink audit) {
       case "GET",
           "GET /schema",
           "GET /subjects",
+          "GET /schedules",
           "GET /consumers",
           "GET /messages/consumers",
           "GET /formats" ->

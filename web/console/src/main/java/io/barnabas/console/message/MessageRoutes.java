@@ -6,6 +6,7 @@ import io.barnabas.client.produce.Partitioner;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.cluster.Clients;
+import io.barnabas.console.cluster.ScheduleTargets;
 import io.barnabas.console.schema.Decoded;
 import io.barnabas.console.schema.Decoding;
 import io.barnabas.console.schema.Encoding;
@@ -102,8 +103,12 @@ public final class MessageRoutes {
     return schemas.decodingOf(request.name("topic"), request);
   }
 
+  private String consumedFrom(Request request) {
+    return clients.ask(it -> ScheduleTargets.consumedFrom(it, request.name("topic")));
+  }
+
   private Encoding encoding(Request request) throws IOException {
-    String topic = request.name("topic");
+    String topic = consumedFrom(request);
     return request.flag("plain")
         ? Encoding.PLAIN
         : schemas.encoding(
@@ -169,16 +174,24 @@ public final class MessageRoutes {
 
   private Answer export(Request request) {
     TopicOffsets offsets = clients.ask(client -> Transfer.plan(client, request));
+    boolean onlyPending =
+        !request.flag("all") && !consumedFrom(request).equals(request.name("topic"));
+    if (onlyPending) {
+      clients.run(client -> PendingExport.requirePossible(client, offsets));
+    }
     boolean isCsv = Csv.isWanted(request);
     Decoding decoding = decoding(request);
     return Answer.export(
-        request.name("topic") + (isCsv ? ".csv" : ".jsonl"),
+        request.name("topic") + (onlyPending ? "-pending" : "") + (isCsv ? ".csv" : ".jsonl"),
         out -> {
           Transfer.Sink sink =
               isCsv
                   ? MessageCsv.begin(out, decoding)
                   : record -> Transfer.writeLine(record, decoding, out);
-          clients.run(client -> Transfer.export(client, offsets, sink));
+          clients.run(
+              client ->
+                  Transfer.export(
+                      client, offsets, onlyPending ? new PendingExport(client, sink) : sink));
         });
   }
 
@@ -217,7 +230,8 @@ public final class MessageRoutes {
       return;
     }
     PayloadFormat format = PayloadFormat.named(chosen);
-    Decoding decoding = decoding(request);
+    String topic = consumedFrom(request);
+    Decoding decoding = schemas.decodingOf(topic, request);
     Set<Integer> sizes = new HashSet<>();
     Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> isNoNumber =
         it -> {
@@ -232,8 +246,7 @@ public final class MessageRoutes {
                       instanceof Decoded.AsJson);
         };
     boolean hasNumbers =
-        !clients.ask(it -> new RecentMessages(it, request.name("topic")).anyMatch(isNoNumber))
-            && sizes.size() == 1;
+        !clients.ask(it -> new RecentMessages(it, topic).anyMatch(isNoNumber)) && sizes.size() == 1;
     if (hasNumbers
         && format
             .encode(text)

@@ -9,6 +9,7 @@ import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.RecordMetadata;
 import io.barnabas.client.produce.Sent;
+import io.barnabas.console.cluster.ScheduleTargets;
 import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.schema.Decoded;
 import io.barnabas.console.schema.Decoding;
@@ -19,6 +20,7 @@ import io.barnabas.console.web.Request;
 import io.barnabas.environment.text.UserLines;
 import io.barnabas.environment.text.UserText;
 import io.barnabas.environment.text.UserTextException;
+import io.barnabas.protocol.schedule.ScheduleHeaders;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -138,6 +140,9 @@ public final class Transfer {
                 Objects.requireNonNullElse(
                     line.timed(times, nowMs).to(topic, nowMs).partition(), 0)));
     boolean keeps = partitioning.keeps(cluster, topic, partitions.getMax());
+    if (!ScheduleTargets.consumedFrom(cluster, topic).equals(topic)) {
+      forEachLine(file, Transfer::requireNoReceipt);
+    }
     List<Sent> unacknowledged = new ArrayList<>();
     AtomicInteger count = new AtomicInteger();
     try (Producer<ByteBuffer, ByteBuffer> producer = Sending.open(cluster)) {
@@ -159,6 +164,14 @@ public final class Transfer {
           e);
     }
     return count.get();
+  }
+
+  private static void requireNoReceipt(MessageLine line) {
+    if (line.headers() != null
+        && line.headers().stream().anyMatch(it -> ScheduleHeaders.DONE.equals(it.name()))) {
+      throw new BadRequestException(
+          "nothing was sent. This is a receipt (schedule-done), so the file also has delivered messages, which would be delivered again. Export only the pending messages, on the topic's Scheduled tab");
+    }
   }
 
   static void forEachLine(byte[] file, Consumer<MessageLine> sink) throws IOException {

@@ -91,7 +91,7 @@ record ProduceRoute(
   /**
    * Also sends each cancellation under its unquoted key. The JSON format stores a string key with
    * its quotes, so a record that a Kafka client scheduled with the same key may be in another
-   * partition.
+   * partition, where a broker of 0.5.0 does not look.
    */
   private void cancelByPlainKeys(TopicView topic, ProduceBody body) {
     List<ProducerRecord<byte[], byte[]>> copies = new ArrayList<>();

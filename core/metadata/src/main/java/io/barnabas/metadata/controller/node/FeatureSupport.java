@@ -24,8 +24,11 @@ public record FeatureSupport(FeatureRange feature, ClusterImage image) {
     return nodes.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "The nodes %s would ignore %s. Upgrade them to Barnabas 0.5.0 or later, or unregister those that were removed permanently"
-                .formatted(nodes, what));
+            "The nodes %s would ignore %s. Upgrade them to Barnabas %s or later, or unregister those that were removed permanently"
+                .formatted(
+                    nodes,
+                    what,
+                    feature.equals(FeatureRange.schedulingByKey()) ? "0.6.0" : "0.5.0"));
   }
 
   /**
@@ -37,6 +40,10 @@ public record FeatureSupport(FeatureRange feature, ClusterImage image) {
         || image.brokers().isEmpty()
         || lackingBrokers().findAny().isPresent()
         || !isUsed.getAsBoolean();
+  }
+
+  public boolean isOnAllBrokers() {
+    return lackingBrokers().findAny().isEmpty();
   }
 
   private Stream<Integer> lackingBrokers() {

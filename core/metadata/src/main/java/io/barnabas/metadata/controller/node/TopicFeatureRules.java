@@ -3,6 +3,7 @@ package io.barnabas.metadata.controller.node;
 import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.CoordinatorTopics;
@@ -14,6 +15,7 @@ import io.barnabas.metadata.topic.ValidationSettings;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import java.util.Map;
 import java.util.TreeMap;
+import org.slf4j.LoggerFactory;
 
 /**
  * Rejects topic settings that the cluster would not honour. Mirroring and restores bypass these
@@ -21,6 +23,9 @@ import java.util.TreeMap;
  */
 @Internal
 public record TopicFeatureRules(ClusterImage image, BrokerConfig controller, String topic) {
+  /** The cleaner can't shrink the active segment, and a new leader has to read it. */
+  private static final int SCHEDULE_SEGMENT_BYTES = 32 << 20;
+
   /**
    * Validates {@code wanted}, and adds a schedule topic's fixed configs to it. Throws an {@link
    * InvalidConfigException} that names the remedy.
@@ -40,6 +45,7 @@ public record TopicFeatureRules(ClusterImage image, BrokerConfig controller, Str
       require(
           wanted.getOrDefault(ScheduleSettings.PARTITIONER, "murmur2").equals("murmur2"),
           "schedule.partitioner needs schedule.target");
+      require(!ScheduleSettings.hasKeyedIds(wanted), "schedule.id.scope needs schedule.target");
       require(
           !Boolean.parseBoolean(wanted.getOrDefault(ScheduleSettings.PAUSED, "").strip()),
           "schedule.paused belongs on a schedule topic, and this topic has no schedule.target");
@@ -48,8 +54,45 @@ public record TopicFeatureRules(ClusterImage image, BrokerConfig controller, Str
     if (isNew) {
       checkTarget(target);
       requireSupport(FeatureRange.scheduling(), ScheduleSettings.TARGET);
+      addScheduleDefaults(wanted);
+    } else {
+      checkScheduleChange(before, wanted);
     }
     checkSchedule(wanted);
+  }
+
+  private void addScheduleDefaults(Map<String, String> wanted) {
+    if (ScheduleSettings.hasKeyedIds(wanted)) {
+      requireSupport(FeatureRange.schedulingByKey(), ScheduleSettings.ID_SCOPE);
+    } else if (new FeatureSupport(FeatureRange.schedulingByKey(), image)
+        .obstacle(ScheduleSettings.ID_SCOPE, controller)
+        .isEmpty()) {
+      wanted.putIfAbsent(ScheduleSettings.ID_SCOPE, "key");
+    } else {
+      LoggerFactory.getLogger(TopicFeatureRules.class)
+          .warn(
+              "The schedule topic {} gets topic-wide ids for good, because a registered node runs 0.5.0. Records with the same id replace each other, whatever their keys",
+              topic);
+    }
+    TopicConfig config = TopicConfig.resolve(controller.layers(), wanted);
+    if (config.segmentBytes() > SCHEDULE_SEGMENT_BYTES
+        && config.maxMessageBytes() <= SCHEDULE_SEGMENT_BYTES) {
+      wanted.putIfAbsent("segment.bytes", Integer.toString(SCHEDULE_SEGMENT_BYTES));
+    }
+  }
+
+  private void checkScheduleChange(Map<String, String> before, Map<String, String> wanted) {
+    wanted.computeIfAbsent(ScheduleSettings.ID_SCOPE, before::get);
+    require(
+        ScheduleSettings.hasKeyedIds(wanted) == ScheduleSettings.hasKeyedIds(before),
+        "schedule.id.scope can't be changed, because that would revive or drop records. Create another schedule topic");
+    if (!wanted
+        .getOrDefault(ScheduleSettings.PARTITIONER, "murmur2")
+        .equals(before.getOrDefault(ScheduleSettings.PARTITIONER, "murmur2"))) {
+      requireSupport(
+          FeatureRange.schedulingByKey(),
+          "cancellations of pending records after a change of schedule.partitioner");
+    }
   }
 
   private void checkTarget(String target) {
@@ -128,6 +171,10 @@ public record TopicFeatureRules(ClusterImage image, BrokerConfig controller, Str
                 broker,
                 () ->
                     image.configs().values().stream()
-                        .anyMatch(it -> !ScheduleSettings.targetIn(it).isEmpty()));
+                        .anyMatch(it -> !ScheduleSettings.targetIn(it).isEmpty()))
+        && new FeatureSupport(FeatureRange.schedulingByKey(), image)
+            .admits(
+                broker,
+                () -> image.configs().values().stream().anyMatch(ScheduleSettings::hasKeyedIds));
   }
 }

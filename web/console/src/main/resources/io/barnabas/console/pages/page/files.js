@@ -60,9 +60,9 @@ const SchemaDialog = ({ path, name, onClose, onDone }) => {
     <//>`;
 };
 
-export const Files = ({ topic, formats, onChange }) => {
+export const Files = ({ topic, formats, isWholeLog, onChange }) => {
   const path = `/api/topics/${encodeURIComponent(topic)}`;
-  const chosen = withoutAuto(formats);
+  const chosen = { ...withoutAuto(formats), ...(isWholeLog && { all: true }) };
   const schema = useData(`${path}/schema`);
   const [open, setOpen] = useState('');
   const close = () => setOpen('');

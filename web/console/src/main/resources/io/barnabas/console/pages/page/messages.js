@@ -164,7 +164,7 @@ const Start = ({ isTime, at, onChange }) => {
 };
 
 /** The search lives in the page's address, so that it can be bookmarked and shared. */
-export const Messages = ({ topic, partitions, formats }) => {
+export const Messages = ({ topic, scheduleTarget, partitions, formats }) => {
   const inAddress = Object.fromEntries(['from', 'at', 'partition', 'text', 'in', 'uncommitted'].map((name) => [name, queryOfPlace().get(name) ?? '']));
   const newest = !inAddress.from && !inAddress.text;
   const [isLive, setLive] = useState(true);
@@ -251,5 +251,5 @@ export const Messages = ({ topic, partitions, formats }) => {
             ${!found.progress && asked.live && html` ${t('Waiting for new ones.')}`}</div>`}
     </div>
     ${copied && html`<${CopyDialog} topic=${topic} message=${copied} onClose=${() => setCopied(null)} />`}
-    ${draft && html`<${SendDialog} topic=${topic} partitions=${partitions} formats=${formats.values} original=${draft.original} onClose=${() => setDraft(null)} onSent=${() => !asked.live && found.again()} />`}`;
+    ${draft && html`<${SendDialog} topic=${topic} scheduleTarget=${scheduleTarget} partitions=${partitions} formats=${formats.values} original=${draft.original} onClose=${() => setDraft(null)} onSent=${() => !asked.live && found.again()} />`}`;
 };

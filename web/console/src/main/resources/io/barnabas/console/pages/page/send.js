@@ -48,8 +48,8 @@ const headersOf = (text, originals) => {
 const Uncommitted = ({ of }) =>
   ['ABORTED', 'UNSTABLE'].includes(of?.status ?? '') && html`<${Note}>${t('The original is not committed. Its copy is outside any transaction, so every consumer reads it.')}<//>`;
 
-/** @param {{ topic: string, partitions: number, formats: import('./formats.js').Formats, original?: Message, onClose: () => void, onSent: () => void }} props */
-export const SendDialog = ({ topic, partitions, formats, original, onClose, onSent }) => {
+/** @param {{ topic: string, scheduleTarget?: string, partitions: number, formats: import('./formats.js').Formats, original?: Message, onClose: () => void, onSent: () => void }} props */
+export const SendDialog = ({ topic, scheduleTarget, partitions, formats, original, onClose, onSent }) => {
   // The key, value and headers are each null until edited.
   const [key, setKey] = useState(null);
   const [value, setValue] = useState(null);
@@ -58,9 +58,12 @@ export const SendDialog = ({ topic, partitions, formats, original, onClose, onSe
   const [isTombstone, setTombstone] = useState(wasTombstone);
   const [isPlain, setPlain] = useState(false);
   const [chosen, setChosen] = useState('');
+  const [delay, setDelay] = useState('');
+  const [id, setId] = useState('');
+  const consumedFrom = scheduleTarget || topic;
   const partition = chosen === '' ? null : Number(chosen);
   /** @type {string[]} */
-  const subjects = useData(`/api/topics/${encodeURIComponent(topic)}/subjects`, 0, true).data?.subjects ?? [];
+  const subjects = useData(`/api/topics/${encodeURIComponent(consumedFrom)}/subjects`, 0, true).data?.subjects ?? [];
   /** @param {string} subject @param {string} format */
   const encoding = (subject, format) => {
     const hasSchema = ['auto', 'schema'].includes(format) && subjects.includes(subject);
@@ -80,7 +83,8 @@ export const SendDialog = ({ topic, partitions, formats, original, onClose, onSe
         partition,
       });
     } else {
-      await send('POST', query(pathOf(topic), options), { partition, key: key || null, value: text, headerList });
+      const scheduling = [{ name: 'schedule-delay', value: delay.trim() }, { name: 'schedule-id', value: id.trim() }].filter((it) => it.value);
+      await send('POST', query(pathOf(topic), options), { partition, key: key || null, value: text, headerList: [...(headerList ?? []), ...scheduling] });
     }
     tell(t('Message produced.'));
     onSent();
@@ -94,12 +98,17 @@ export const SendDialog = ({ topic, partitions, formats, original, onClose, onSe
     <${Dialog} title=${t('Produce to {topic}', { topic })} action=${t('Produce')} onDo=${submit} onClose=${onClose}>
       ${original && html`<p class="soft">${t('Unedited parts keep their bytes.')}</p>`}
       <${Uncommitted} of=${original} />
+      ${scheduleTarget && !original && html`<div class="fields">
+        <${Field} name=${t('Delay')} note=${t('Such as 90s, 1h30m or 7d.')}>
+          <input name="delay" required=${!headers?.includes('schedule-')} value=${delay} onInput=${(/** @type {Typing} */ event) => setDelay(event.target.value)} /><//>
+        <${Field} name="ID" note=${t('Optional, to cancel or replace it.')}>
+          <input name="scheduleId" value=${id} onInput=${(/** @type {Typing} */ event) => setId(event.target.value)} /><//></div>`}
       <${Field} name=${t('Partition')}><select name="partition" value=${chosen} onChange=${(/** @type {Typing} */ event) => setChosen(event.target.value)}>
         <option value="">${original && key === null ? t('As the original ({partition})', { partition: original.partition }) : t('Automatic')}</option>
         ${Array.from({ length: partitions }, (_, one) => html`<option value=${String(one)}>${one}</option>`)}</select><//>
-      <${Field} name=${t('Key')} tip=${t('Empty means null. Its hash chooses the partition, unless you choose one.')} note=${isKeyKept ? kept : encoding(`${topic}-key`, formats.keyFormat)}>
+      <${Field} name=${t('Key')} tip=${t('Empty means null. Its hash chooses the partition, unless you choose one.')} note=${isKeyKept ? kept : encoding(`${consumedFrom}-key`, formats.keyFormat)}>
         <input name="key" disabled=${isKeyKept} value=${key ?? original?.key.text ?? ''} onInput=${(/** @type {Typing} */ event) => setKey(event.target.value)} /><//>
-      <${Field} name=${t('Value')} note=${isValueKept ? kept : encoding(`${topic}-value`, formats.valueFormat)}>
+      <${Field} name=${t('Value')} note=${isValueKept ? kept : encoding(`${consumedFrom}-value`, formats.valueFormat)}>
         <textarea name="value" data-first disabled=${isValueKept || isTombstone} value=${value ?? original?.value.text ?? ''}
           onInput=${(/** @type {Typing} */ event) => setValue(event.target.value)}></textarea><//>
       <${Check} name="tombstone" checked=${isTombstone} onChange=${setTombstone}>${t('Tombstone (null value)')}<//>

@@ -5,7 +5,7 @@ import { brief, bytes, number, rate } from '../format.js';
 import { ListSearch, useList } from '../list.js';
 import { t } from '../text.js';
 import { wholeOf } from '../typed.js';
-import { Dialog, Field, go, Head, html, Loaded, Tabs, tell, Tip } from '../ui.js';
+import { Dialog, Field, go, Head, html, Loaded, queryOfPlace, Tabs, tell, Tip } from '../ui.js';
 import { TopicSettings } from './configs.js';
 import { Files } from './files.js';
 import { useFormats } from './formats.js';
@@ -13,7 +13,7 @@ import { Note, offsetsTip } from './gaps.js';
 import { GroupTable } from './groups.js';
 import { Messages } from './messages.js';
 import { Producers, TopicPartitions } from './partitions.js';
-import { Scheduled } from './scheduled.js';
+import { Scheduled, ScheduleLinks } from './scheduled.js';
 import { SubjectLinks } from './subjects.js';
 import { NewTopic } from './topics.js';
 
@@ -82,6 +82,11 @@ const tabs = [
   ['settings', t('Configuration')],
 ];
 
+const scheduleTabs = [['scheduled', t('Scheduled')], ['log', t('Log')], ...tabs.slice(1)];
+
+/** A schedule topic opens on its pending messages, unless the address names a place in its log. */
+const shownTab = (tab, { scheduleTarget }) => tab || (scheduleTarget && !['at', 'text', 'partition'].some((name) => queryOfPlace().has(name)) ? 'scheduled' : 'log');
+
 export const Topic = ({ parts: [name, tab = ''] }) => {
   const [version, setVersion] = useState(0);
   const formats = useFormats(name);
@@ -91,14 +96,16 @@ export const Topic = ({ parts: [name, tab = ''] }) => {
   return html`<${Loaded} of=${topic}>${(data) => html`
     <${Head} title=${name} above=${html`<a class="crumb" href="/topics">${t('Topics')}</a>`}
       note=${data.topic.uncounted ? t('size unknown') : html`<${Tip} text=${offsetsTip}>${t('Messages: {n}', { n: brief(data.topic.messages) })}<//> · ${sizeOf(data)}${data.topic.perSecond > 0 && ` · ${rate(data.topic.perSecond)}`}`}>
-      <${SubjectLinks} topic=${name} />
-      ${tab === '' && html`<${Files} topic=${name} formats=${formats.values} onChange=${() => setVersion(version + 1)} />`}
+      <${ScheduleLinks} topic=${name} target=${data.scheduleTarget} />
+      <${SubjectLinks} topic=${data.scheduleTarget || name} />
+      ${['log', 'scheduled'].includes(shownTab(tab, data)) && html`<${Files} topic=${name} isWholeLog=${data.scheduleTarget && shownTab(tab, data) === 'log'} formats=${formats.values} onChange=${() => setVersion(version + 1)} />`}
     <//>
-    <${Tabs} label=${t('Parts of the topic')} path="/topics/${encodeURIComponent(name)}" tabs=${data.scheduleTarget ? tabs.toSpliced(1, 0, ['scheduled', t('Scheduled')]) : tabs} current=${tab} />
+    <${Tabs} label=${t('Parts of the topic')} path="/topics/${encodeURIComponent(name)}" tabs=${data.scheduleTarget ? scheduleTabs : tabs} current=${data.scheduleTarget ? shownTab(tab, data) : tab} />
     <div class="stack">
-      ${tab === '' && formats.values && html`<${Messages} key=${version} topic=${name} partitions=${data.topic.partitions} formats=${formats} />`}
+      ${shownTab(tab, data) === 'log' && formats.values && html`<${Messages} key=${version} topic=${name} scheduleTarget=${data.scheduleTarget} partitions=${data.topic.partitions} formats=${formats} />`}
       ${tab === 'partitions' && html`<${TopicPartitions} list=${topic} />`}
-      ${tab === 'scheduled' && data.scheduleTarget && html`<${Scheduled} topic=${name} target=${data.scheduleTarget} />`}
+      ${shownTab(tab, data) === 'scheduled' && data.scheduleTarget && formats.values && html`
+        <${Scheduled} key=${version} topic=${name} target=${data.scheduleTarget} partitions=${data.topic.partitions} formats=${formats.values} />`}
       ${tab === 'readers' && html`<${Consumers} topic=${name} />`}
       ${tab === 'producers' && html`<${Producers} topic=${name} />`}
       ${tab === 'settings' && topic.isCurrent && html`

@@ -63,11 +63,12 @@ export const NewTopic = ({ original, onClose }) => {
     <//>`;
 };
 
-const row = (topic) => {
+const row = (topic, targets = {}) => {
   const path = `/topics/${encodeURIComponent(topic.name)}`;
   return html`
     <tr class="link" key=${topic.name} onClick=${follow(path)}>
       <td><a class="name" href=${path}>${dotted(topic.name)}</a>
+        ${Object.hasOwn(targets, topic.name) && html` <span class="tag accent">${t('Delivers to {topic}', { topic: targets[topic.name] })}</span>`}
         ${topic.withoutLeader > 0 && html` <span class="tag bad">${t('Offline')}</span>`}
         ${topic.underReplicated > 0 && html` <span class="tag warn">${t('Under-replicated')}</span>`}</td>
       <td class="num">${number(topic.partitions)}</td>
@@ -91,7 +92,7 @@ export const Topics = () => {
         <${ListSearch} list=${topics} label=${t('Search topics')} />
         <${Check} name="internal" checked=${topics.values.internal === 'true'} onChange=${(internal) => topics.change({ internal })}>${t('Show internal topics')}<//>
       </div>
-      <${Table} list=${topics} row=${row} empty=${topics.values.search ? t('No topics found.') : t('No topics yet.')}>
+      <${Table} list=${topics} row=${(topic) => row(topic, topics.data.scheduleTargets)} empty=${topics.values.search ? t('No topics found.') : t('No topics yet.')}>
         <${Column} list=${topics} by="name" name=${t('Topic')} />
         <${Column} list=${topics} num by="partitions" name=${t('Partitions')} />
         <${Column} list=${topics} num by="replicationFactor" name=${t('Replication factor')} />
