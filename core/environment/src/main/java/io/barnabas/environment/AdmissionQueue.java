@@ -35,6 +35,8 @@ final class AdmissionQueue<T> {
   /** A truncation or shutdown may have to wait for the cleaner's next turn. */
   private static final long MAX_REST_NS = 1_000_000_000;
 
+  private static final long MAX_SCRUB_REST_NS = 5 * MAX_REST_NS;
+
   private final Map<DiskUse, Line<T>> lines = new EnumMap<>(DiskUse.class);
   private final LinkedHashMap<T, Running<T>> running = new LinkedHashMap<>();
   private int depth = MAX_DEPTH;
@@ -61,20 +63,20 @@ final class AdmissionQueue<T> {
 
     long restFromNs;
     long restNs;
-    final boolean mayRest;
+    final long maxRestNs;
 
     Line(DiskUse use) {
       weight = use.weight;
-      mayRest = use.canWait();
+      maxRestNs = use == DiskUse.SCRUB ? MAX_SCRUB_REST_NS : use.canWait() ? MAX_REST_NS : 0;
     }
 
     boolean rests(long nowNs) {
-      return mayRest && restNs > 0 && nowNs - restFromNs < restNs;
+      return restNs > 0 && nowNs - restFromNs < restNs;
     }
 
     void restAfter(long workedNs, long nowNs) {
       restFromNs = nowNs;
-      restNs = Math.min(MAX_REST_NS, REST_FACTOR * workedNs);
+      restNs = Math.min(maxRestNs, REST_FACTOR * workedNs);
     }
   }
 

@@ -174,7 +174,7 @@ final class DeviceModel {
     boolean isHeldBack =
         ended.waitingNs > 0.9 * lengthNs && ended.queuedCommits > 0.1 * ended.commits;
     // Housekeeping gets a large share only of a device that nobody else needs.
-    boolean hasSpare = ended.housekeepingBytes > ended.bytes / 5;
+    boolean hasSpare = ended.housekeepingBytes > ended.bytes / 5 && !isNeededByAppends();
     report((isTight || isHeldBack) && !hasSpare, seconds, Math.min(1, lengthNs / REPORTED_NS));
     return true;
   }

@@ -14,6 +14,8 @@ public enum DiskUse {
   APPEND(0),
   /** Short work that a request waits for, such as an index lookup or a new leader epoch. */
   OTHER(0),
+  /** Opening a log. After a crash, that reads and rewrites its unflushed end. */
+  RECOVERY(0),
   /** Long work that needs a thread, but not the device. */
   COMPUTE(0),
   /** The second copy of journaled records, from the page cache to the device. */
@@ -54,7 +56,7 @@ public enum DiskUse {
   public Pool pool() {
     return switch (this) {
       case APPEND -> Pool.WRITE;
-      case JOURNAL, OTHER, WRITE_BACK, FLUSH -> Pool.GENERAL;
+      case JOURNAL, OTHER, RECOVERY, WRITE_BACK, FLUSH -> Pool.GENERAL;
       case COLD_READ, REBUILD, COMPUTE -> Pool.COLD;
       case COMPACTION, SCRUB, UPLOAD, MOVE, DELETION -> Pool.HOUSEKEEPING;
     };

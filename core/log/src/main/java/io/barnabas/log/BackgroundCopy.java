@@ -27,6 +27,9 @@ public record BackgroundCopy(PartitionLog log) {
   }
 
   private CompletionStage<?> load(ReadResult read) {
+    if (read.check() != null) {
+      read.check().withoutReadAhead();
+    }
     if (!(read.data() instanceof Outbound.FileBytes(FileSlice slice))
         || slice.file().isInMemory(slice.position(), slice.sizeBytes())) {
       return Stages.done();

@@ -1,5 +1,7 @@
 package io.barnabas.log;
 
+import io.barnabas.environment.DiskMeter;
+import io.barnabas.environment.FileCache;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.segment.SegmentPaths;
@@ -161,6 +163,11 @@ final class ListedFolder implements Volume, Closeable {
     return volume.totalBytes(path);
   }
 
+  @Override
+  public DiskMeter meter() {
+    return volume.meter();
+  }
+
   /** A file of the listing, opened lazily when its content is needed. */
   private final class ListedFile implements VolumeFile {
     private final String name;
@@ -233,6 +240,26 @@ final class ListedFolder implements Volume, Closeable {
         firstBlock = block;
         sizeBytes = knownBytes;
       }
+    }
+
+    /** Asking about small files would slow a start with many partitions. */
+    @Override
+    public boolean isInMemory(long position, int rangeBytes) {
+      try {
+        return size() < DiskMeter.REQUEST_BYTES || file().isInMemory(position, rangeBytes);
+      } catch (IOException e) {
+        return true; // the read will report it
+      }
+    }
+
+    @Override
+    public void load(long position, int rangeBytes) throws IOException {
+      file().load(position, rangeBytes);
+    }
+
+    @Override
+    public FileCache cache() {
+      return opened == null ? FileCache.UNKNOWN : opened.cache();
     }
 
     @Override

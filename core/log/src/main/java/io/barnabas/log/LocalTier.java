@@ -119,7 +119,9 @@ public record LocalTier(PartitionLog log) {
     boolean isWarm = slice.file().isInMemory(slice.position(), slice.sizeBytes());
     Lane lane = lane(isWarm ? DiskUse.COMPUTE : DiskUse.UPLOAD);
     ReadCheck check = read.check();
-    return (check == null ? CompletableFuture.completedStage(slice) : check.verify(lane, slice))
+    return (check == null
+            ? CompletableFuture.completedStage(slice)
+            : check.withoutReadAhead().verify(lane, slice))
         .thenCompose(intact -> lane(DiskUse.COMPUTE).submit(_ -> intact.load()));
   }
 

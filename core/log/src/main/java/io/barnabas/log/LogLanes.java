@@ -31,4 +31,12 @@ public record LogLanes(Lane write, Lane read, Lane flush) {
         .of(state.identity().directory())
         .lane(~state.identity().topicPartition().hashCode());
   }
+
+  /** Shares the thread of {@link #read}. */
+  static Lane forOpening(Shard shard, LogIdentity identity) {
+    return shard
+        .disk()
+        .of(identity.directory())
+        .lane(DiskUse.RECOVERY, 2 * identity.topicPartition().hashCode());
+  }
 }

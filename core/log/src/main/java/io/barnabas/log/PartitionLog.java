@@ -93,11 +93,11 @@ public final class PartitionLog {
       StartPoint known,
       LogListener listener,
       @Nullable ShardJournal journal) {
-    LogLanes lanes = LogLanes.of(shard, identity);
     RecoveredLog content = ShardJournal.recovered(journal, identity, known);
     StartPoint start = known.withRecoveryPoint(content.recoveryPoint());
     // All logs of a shard are opened at a start; on its lane each would wait for those before it.
-    return LogOpening.load(lanes.read(), LogOpening.of(identity, start, config, content))
+    return LogOpening.load(
+            LogLanes.forOpening(shard, identity), LogOpening.of(identity, start, config, content))
         .thenApply(
             loaded -> {
               PartitionLog opened =

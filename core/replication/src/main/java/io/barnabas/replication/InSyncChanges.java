@@ -45,6 +45,12 @@ public interface InSyncChanges {
   @Internal
   default void onSlowWrite(Path directory) {}
 
+  /** Whether any write of this broker was slow in the last few seconds. */
+  @Internal
+  default boolean hasSlowWrites() {
+    return false;
+  }
+
   /** The leader has refused a request because another broker probably leads by now. */
   @Internal
   default void onPresumedDeposed(TopicPartition partition, int leaderEpoch) {}

@@ -13,6 +13,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderIsolation {
   private static final long FOLLOWER_SILENCE_NS = 1_500_000_000;
+
+  /**
+   * A load that saturates this disk also delays the followers' fetches and the controller's
+   * commits. This is Kafka's session timeout.
+   */
+  private static final long SILENCE_UNDER_LOAD_NS = 9_000_000_000L;
+
   private static final long CHECK_MS = 250;
 
   private final ReplicaWorld world;
@@ -64,7 +71,9 @@ final class LeaderIsolation {
   private boolean areFollowersSilent() {
     long nowNs = world.shard().clock().monotonicNs();
     onHeard(followers.activeNs(nowNs));
-    return nowNs - heardNs > allowedSilenceNs;
+    return nowNs - heardNs
+        > Math.max(
+            allowedSilenceNs, world.inSyncChanges().hasSlowWrites() ? SILENCE_UNDER_LOAD_NS : 0);
   }
 
   /** Makes the leader count as isolated from now on, even if it still has contact. */

@@ -149,4 +149,15 @@ class FencingTasksTest {
     assertThat(read).isCompleted();
     assertThat(cluster.world.step()).as("an event is due").isFalse();
   }
+
+  @Test
+  void aLeaderWithASaturatedDiskWaitsAsLongAsKafka() {
+    cluster.hasSlowWrites = true;
+    cluster.isOutOfTouch = () -> true;
+    CompletableFuture<?> append = start(Waiting.APPEND);
+    cluster.passMs(8_000);
+    assertThat(append).isNotDone();
+    cluster.passMs(2_000);
+    assertRefused(append);
+  }
 }

@@ -59,6 +59,7 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
   Runnable onFollow = () -> {};
   Runnable onProposal = () -> {};
   BooleanSupplier isOutOfTouch = () -> false;
+  boolean hasSlowWrites;
 
   /** The replica, of which the log is open. */
   Replica open(ReplicaTerms terms) {
@@ -181,5 +182,10 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
   @Override
   public Mirrors mirrors() {
     return mirrors;
+  }
+
+  @Override
+  public boolean hasSlowWrites() {
+    return hasSlowWrites;
   }
 }

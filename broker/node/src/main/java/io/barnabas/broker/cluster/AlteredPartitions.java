@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.broker.storage.SlowDisks;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
@@ -14,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Asks the controller for other in-sync sets, by AlterPartition. Any shard may ask. */
 record AlteredPartitions(
@@ -23,7 +24,7 @@ record AlteredPartitions(
     StoppedPeers peers,
     ControllerClient controller,
     LongAdder failures,
-    Consumer<Path> slowWrites)
+    Supplier<SlowDisks> disks)
     implements InSyncChanges {
   @Override
   public CompletionStage<Decision> propose(Shard asker, Proposal proposal) {
@@ -75,7 +76,12 @@ record AlteredPartitions(
 
   @Override
   public void onSlowWrite(Path directory) {
-    slowWrites.accept(directory);
+    disks.get().onSlowWrite(directory);
+  }
+
+  @Override
+  public boolean hasSlowWrites() {
+    return disks.get().hasSlowWrites();
   }
 
   private static Decision decision(AlterPartitionResponse answer) {

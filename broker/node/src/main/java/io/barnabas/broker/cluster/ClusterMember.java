@@ -115,12 +115,7 @@ public final class ClusterMember {
             client.referrals()::withdraw);
     InSyncChanges inSyncChanges =
         new AlteredPartitions(
-            config.nodeId(),
-            heartbeats,
-            peers,
-            client,
-            failedIsrUpdates,
-            directory -> slowDisks().onSlowWrite(directory));
+            config.nodeId(), heartbeats, peers, client, failedIsrUpdates, this::slowDisks);
     this.local =
         new LocalPartitions(
             config, shards, network.toBrokers(), logDirs, inSyncChanges, _ -> heartbeats.epoch());

@@ -3,6 +3,8 @@ package io.barnabas.broker.storage;
 import io.barnabas.broker.cluster.LocalPartitions;
 import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.console.figures.SyncTimes;
+import io.barnabas.environment.DiskLoad;
+import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 
 /**
  * Finds replicas whose disk is far slower than their peers' disks. Does nothing until a write is
@@ -36,6 +39,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 @Internal
 public final class SlowDisks {
   private static final long CHECK_MS = 1_000;
+  private static final long RECENT_NS = 10_000_000_000L;
+
+  /** Far below the cap of any cloud volume. A device that moves less is not excused. */
+  private static final double CATCH_UP_BYTES_PER_SECOND = 1e6;
 
   /**
    * The key for a broker's slowest directory, used if the metadata does not name a replica's
@@ -60,6 +67,7 @@ public final class SlowDisks {
 
   private final Set<Integer> asked = new HashSet<>();
   private long changes;
+  private volatile long slowWriteNs;
 
   private record Watched(Path path, Uuid id, SyncProbe probe, DiskSpeed speed) {}
 
@@ -72,6 +80,7 @@ public final class SlowDisks {
     this.config = config;
     this.home = home;
     this.local = local;
+    slowWriteNs = home.clock().monotonicNs() - RECENT_NS;
     this.others = new OtherBrokers(config, List.of(home), transport, local.image());
     this.tasks = new Tasks(home);
     this.checks = tasks.timer("slow disk check", this::check);
@@ -88,7 +97,13 @@ public final class SlowDisks {
   }
 
   /** May be called from any thread. */
+  public boolean hasSlowWrites() {
+    return home.clock().monotonicNs() - slowWriteNs < RECENT_NS;
+  }
+
+  /** May be called from any thread. */
   public void onSlowWrite(Path directory) {
+    slowWriteNs = home.clock().monotonicNs();
     if (suspects.add(directory)) {
       home.execute(
           () -> {
@@ -153,13 +168,28 @@ public final class SlowDisks {
   private void check(Watched it) {
     boolean wasSlow = it.speed().isSlow();
     boolean isUsable = local.logDirWatch().isUsable(it.path());
-    it.speed().add(isUsable ? it.probe().syncMs() : 0, home.clock().monotonicNs());
+    boolean isOwnQueue = !wasSlow && isCatchingUp(it.path());
+    it.speed().add(isUsable && !isOwnQueue ? it.probe().syncMs() : 0, home.clock().monotonicNs());
     changes += wasSlow || it.speed().isSlow() ? 1 : 0;
     if (it.speed().isInDoubt()) {
       probe(it.path());
     } else {
       suspects.remove(it.path());
     }
+  }
+
+  /**
+   * A broker that recovers or rebuilds its logs fills even a healthy volume, while its peers' are
+   * quiet.
+   */
+  private boolean isCatchingUp(Path directory) {
+    Map<DiskUse, DiskLoad.Traffic> uses =
+        home.disk().of(directory).scheduler(home.clock()).load().perSecond();
+    return Stream.of(DiskUse.RECOVERY, DiskUse.REBUILD)
+            .map(uses::get)
+            .mapToDouble(DiskLoad.Traffic::bytes)
+            .sum()
+        > CATCH_UP_BYTES_PER_SECOND;
   }
 
   private void ask(int broker) {

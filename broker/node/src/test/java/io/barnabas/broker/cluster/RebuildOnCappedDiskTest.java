@@ -2,15 +2,21 @@ package io.barnabas.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.Topics;
+import io.barnabas.broker.simulated.Warnings;
 import io.barnabas.environment.simulated.DiskCaps;
 import io.barnabas.protocol.message.CreateTopicsRequest;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A follower on a capped volume rebuilds one topic while it is in sync for another. Time is
@@ -74,5 +80,50 @@ class RebuildOnCappedDiskTest {
     // One response to the rebuilding followers takes the device 600 ms.
     assertThat(latenciesMs).hasSizeGreaterThan(5);
     assertThat(latenciesMs.subList(2, latenciesMs.size())).allMatch(it -> it < 450);
+  }
+
+  private Topics rebuildSlowly(int batches) {
+    cluster.start(1, 2, 3);
+    create("cold", PARTITIONS);
+    Topics leader = new Topics(cluster.connect(1));
+    cluster.kill(3);
+    cluster.world().runFor(5_000 * MS_NS);
+    IntStream.range(0, batches)
+        .forEach(
+            it ->
+                assertThat(
+                        leader
+                            .produce("cold", it % PARTITIONS, Topics.batch(1_000_000))
+                            .errorCode())
+                    .isZero());
+    cluster.volume(3).cap(new DiskCaps(4_000_000, 3_000, MS_NS));
+    cluster.start(3);
+    return leader;
+  }
+
+  @Test
+  void aDiskThatItsOwnRebuildFillsIsNotCalledSlow() {
+    try (Warnings log = new Warnings()) {
+      var _ = rebuildSlowly(90);
+      cluster.await(() -> isInSync("cold"));
+      assertThat(log.with("is slow")).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {100, 1_700, 4_000})
+  void aTopicThatIsDeletedDuringItsRebuildLeavesTheDisk(int afterMs) throws IOException {
+    Topics leader = rebuildSlowly(30);
+    cluster.world().runFor(afterMs * MS_NS);
+    Path directory = SimulatedBroker.LOG_DIR;
+    assertThat(cluster.volume(3).list(directory))
+        .filteredOn(it -> it.name().startsWith("cold"))
+        .hasSize(PARTITIONS);
+    leader.delete("cold");
+    create("cold", 1);
+    cluster.world().runFor(10_000 * MS_NS);
+    assertThat(cluster.volume(3).list(directory))
+        .filteredOn(it -> it.name().startsWith("cold"))
+        .hasSize(1);
   }
 }

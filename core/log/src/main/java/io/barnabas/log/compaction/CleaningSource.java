@@ -8,6 +8,7 @@ import io.barnabas.log.LogState;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.integrity.SegmentCheck;
 import io.barnabas.log.segment.BatchScanner;
+import io.barnabas.log.segment.PageCachePrefetch;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;

@@ -49,6 +49,13 @@ public final class ReadCheck {
     return this;
   }
 
+  /** For housekeeping, whose next range would otherwise be loaded with a consumer's priority. */
+  @Internal
+  public ReadCheck withoutReadAhead() {
+    onIntact = null;
+    return this;
+  }
+
   /**
    * Completes with the slice, or with its part before the first corrupt batch. If no part is
    * intact, closes the file and fails with {@link LogException}.

@@ -152,25 +152,29 @@ public final class SegmentInspection {
       BatchScanner scanner = BatchScanner.streaming(log, sound.endPosition(), log.size());
       long nextOffset = sound.nextOffset();
       long validBytes = sound.endPosition();
-      RecordBatch batch = nextValid(scanner, nextOffset, endOffset);
+      PageCachePrefetch pages = new PageCachePrefetch(log, validBytes, log.size());
+      pages.reach(scanner.readEnd());
+      RecordBatch batch = nextValid(scanner, pages, nextOffset, endOffset);
       while (batch != null) {
         index.onBatch(batch, (int) validBytes, indexIntervalBytes);
         epochs.assign(batch.partitionLeaderEpoch(), batch.baseOffset());
         nextOffset = batch.nextOffset();
         validBytes = scanner.end();
-        batch = nextValid(scanner, nextOffset, endOffset);
+        batch = nextValid(scanner, pages, nextOffset, endOffset);
       }
       return new SegmentContent(
           sound.endPosition(), validBytes, nextOffset, firstTimestampMs(log), index);
     }
   }
 
-  private @Nullable RecordBatch nextValid(BatchScanner scanner, long expectedOffset, long endOffset)
+  private @Nullable RecordBatch nextValid(
+      BatchScanner scanner, PageCachePrefetch pages, long expectedOffset, long endOffset)
       throws IOException {
     RecordBatch header = scanner.next();
     if (header == null || header.lastOffset() < expectedOffset || header.nextOffset() > endOffset) {
       return null;
     }
+    pages.reach(scanner.readEnd());
     boolean fits = header.lastOffset() - paths.baseOffset() <= Integer.MAX_VALUE;
     return fits && scanner.hasValidChecksum() ? header : null;
   }

@@ -30,7 +30,7 @@ final class BypassChoice {
   private static final double MAX_ROUND_CAPACITY = 600e6;
 
   /** On a faster device, large groups gain more from overlapping their writes and syncs. */
-  private static final double SLOW_CAPACITY = 160e6;
+  private static final double SLOW_CAPACITY = 140e6;
 
   private static final int LOTS = 1 << 16;
 
@@ -62,9 +62,12 @@ final class BypassChoice {
             && group.sizeBytes() >= largeBytes - creditLeft());
   }
 
-  /** Whether bypassing groups share rounds, which saves requests and bounds the device's queue. */
+  /**
+   * Whether bypassing groups share rounds, which saves requests and bounds the device's queue.
+   * Large groups have no requests to save.
+   */
   boolean usesRounds() {
-    return isElected || device.capacity() < SLOW_CAPACITY;
+    return (isElected && creditLeft() < largeBytes) || device.capacity() < SLOW_CAPACITY;
   }
 
   private long creditLeft() {

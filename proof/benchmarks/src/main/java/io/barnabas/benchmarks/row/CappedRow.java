@@ -146,8 +146,13 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
   }
 
   private Filling coldTopic(Session session) {
+    Duration before = load == Load.CAPPED_BACKUP ? session.windows().maxWarmUp() : Duration.ZERO;
     return new Filling(
-        "cold", COLD_PARTITIONS, bytesIn(session.windows().measured()), 32, SIZES.meanBytes());
+        "cold",
+        COLD_PARTITIONS,
+        bytesIn(session.windows().measured().plus(before)),
+        32,
+        SIZES.meanBytes());
   }
 
   /** The cleaner reads the segment twice and writes it once, which outlasts the window. */

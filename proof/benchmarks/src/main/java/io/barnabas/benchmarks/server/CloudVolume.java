@@ -22,7 +22,13 @@ public final class CloudVolume implements AutoCloseable {
    * @param fileSystem xfs or ext4
    * @param slowdown divides the caps, and multiplies the latency
    */
-  public record Kind(Path root, String fileSystem, int slowdown) {}
+  public record Kind(Path root, String fileSystem, int slowdown) {
+    public Kind {
+      if (slowdown < 1) {
+        throw new IllegalArgumentException("--slowdown must be 1 or more, not " + slowdown);
+      }
+    }
+  }
 
   /** The limits that reads and writes share, and the time that each request takes. */
   public record Caps(int megabytesPerSecond, int requestsPerSecond, int latencyMicros) {

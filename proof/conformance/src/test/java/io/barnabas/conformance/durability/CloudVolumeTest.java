@@ -92,6 +92,7 @@ class CloudVolumeTest {
           broker = BrokerProcess.start(settings);
 
           assertThat(fleet.verdict(acknowledged).faults()).isEmpty();
+          await("/metrics", "diskbytes_total.*\"recovery\"} [1-9]");
         }
       } finally {
         broker.close();

@@ -48,6 +48,9 @@ public final class ScheduleLedger {
 
     boolean mayRepeat;
 
+    /** Whether a producer has touched it since the mirror last caught up. */
+    boolean isUncopied = true;
+
     private Item(int number, int partition, long earliestMs, boolean isDelay) {
       this.number = number;
       this.partition = partition;
@@ -104,13 +107,11 @@ public final class ScheduleLedger {
             .flatMap(it -> it.committed(Long.MAX_VALUE).stream())
             .map(it -> numberIn(it.value()))
             .collect(Collectors.toSet());
-    List<Fate> copied = items.stream().map(it -> it.fate).toList();
+    items.forEach(it -> it.isUncopied = false);
     return failoverMs -> {
       for (Item item : items) {
         item.mayRepeat = !delivered.contains(item.number) && !isBeforeDue(item, failoverMs);
-        if (item.number >= copied.size()
-            || copied.get(item.number) != item.fate
-            || (item.mayRepeat && item.fate == Fate.MUST_COME)) {
+        if (item.isUncopied || (item.mayRepeat && item.fate == Fate.MUST_COME)) {
           item.fate = Fate.MAY_COME;
         }
       }

@@ -149,10 +149,15 @@ public final class ScheduleWorkload implements ClusterWorkload {
 
   private static void doubt(Batch batch) {
     Stream.concat(batch.added.stream(), batch.ended.stream())
-        .forEach(it -> it.fate = Fate.MAY_COME);
+        .forEach(
+            it -> {
+              it.fate = Fate.MAY_COME;
+              it.isUncopied = true;
+            });
   }
 
   private void confirm(Batch batch) {
+    doubt(batch);
     batch.added.forEach(it -> it.fate = Fate.MUST_COME);
     batch.added.stream().filter(it -> ScheduleLedger.hasId(it.number)).forEach(cancellable::add);
     batch.ended.stream()

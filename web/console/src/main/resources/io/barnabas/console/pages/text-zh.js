@@ -220,6 +220,7 @@ export const zh = {
   'Write-back to segments': '回写到日志段',
   'Segment flushes': '日志段刷盘',
   'Reads of old records': '读取旧记录',
+  'Log recovery': '日志恢复',
   'Replica rebuilds': '副本重建',
   'Log compaction': '日志压实',
   'Background verification': '后台校验',

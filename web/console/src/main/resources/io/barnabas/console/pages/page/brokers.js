@@ -11,6 +11,7 @@ const useName = (name) => ({
   'write-back': t('Write-back to segments'),
   flush: t('Segment flushes'),
   'cold-read': t('Reads of old records'),
+  recovery: t('Log recovery'),
   rebuild: t('Replica rebuilds'),
   compaction: t('Log compaction'),
   scrub: t('Background verification'),
