@@ -78,7 +78,7 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
               perSecond,
               partitions,
               50,
-              1,
+              0, // retention would overtake a lagging group
               Map.of(
                   "buffer.memory",
                   "8388608",
