@@ -178,7 +178,7 @@ final class ShardScheduler implements AutoCloseable {
   /** The watchdog's periodic check: measures the load, and adds a worker if needed. */
   private void checkWorkers() {
     long nowNs = nowNs();
-    load.measure(nowNs, stalledWorkers(nowNs));
+    load.measure(nowNs, stalledWorkers(nowNs), !runnable.isEmpty());
     boolean isNeeded;
     synchronized (this) {
       isNeeded = running > 0 && (poll == Poll.VACANT || hasWork() || deadlines.first() <= nowNs);

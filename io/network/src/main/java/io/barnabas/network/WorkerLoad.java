@@ -5,6 +5,7 @@ import java.util.function.LongSupplier;
 /**
  * Decides how many workers are woken as soon as there is work. It measures CPU time, because by
  * wall-clock time, workers that wait for a core would look busy and cause still more to be woken.
+ * Shards that keep waiting for a turn raise the number too.
  */
 final class WorkerLoad {
   static final long WINDOW_NS = 15_000_000;
@@ -23,6 +24,12 @@ final class WorkerLoad {
   /** A worker is removed only if the remaining workers would be less than two thirds busy. */
   private static final double HEADROOM = 1.5;
 
+  /**
+   * Applies while shards wait. Workers are then added until two thirds of their time is stolen or
+   * blocked.
+   */
+  private static final double BACKLOG_HEADROOM = 3;
+
   private final int workers;
   private final LongSupplier cpuNs;
   private volatile int byLoad = 1;
@@ -30,6 +37,9 @@ final class WorkerLoad {
   private volatile boolean hasPaused = true;
   private volatile long measuredNs;
   private long measuredCpuNs;
+
+  /** Whether a shard was waiting for a turn at every check in this window. */
+  private boolean isBacklogged;
 
   /**
    * @param cpuNs the processor time of all workers so far
@@ -49,8 +59,9 @@ final class WorkerLoad {
    *
    * @param stalledWorkers the number of workers stuck in a long turn, which can't run other shards
    */
-  void measure(long nowNs, int stalledWorkers) {
+  void measure(long nowNs, int stalledWorkers, boolean hasWaitingShards) {
     stalled = stalledWorkers;
+    isBacklogged &= hasWaitingShards;
     long elapsedNs = nowNs - measuredNs;
     if (elapsedNs >= WINDOW_NS) {
       long usedNs = cpuNs.getAsLong();
@@ -59,6 +70,7 @@ final class WorkerLoad {
       measuredCpuNs = usedNs;
       measuredNs = nowNs;
       hasPaused = false;
+      isBacklogged = true;
     }
   }
 
@@ -69,7 +81,12 @@ final class WorkerLoad {
       // saturation too, because steal time on a VM keeps the measured utilization low.
       return isSaturated || !hasPaused ? 2 : 1;
     }
-    return isSaturated ? (long) byLoad * GROWTH : 1 + (long) (busyCores * HEADROOM);
+    if (isSaturated) {
+      return (long) byLoad * GROWTH;
+    }
+    return isBacklogged && !hasPaused
+        ? 2 + (long) (busyCores * BACKLOG_HEADROOM)
+        : 1 + (long) (busyCores * HEADROOM);
   }
 
   /**

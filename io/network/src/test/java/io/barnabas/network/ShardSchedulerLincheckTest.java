@@ -70,7 +70,7 @@ class ShardSchedulerLincheckTest {
       arrived = new CountDownLatch(messages);
       long farAwayNs = Long.MAX_VALUE / 2;
       WorkerLoad load = new WorkerLoad(2, () -> width > 1 ? farAwayNs : 0);
-      load.measure(farAwayNs, 0);
+      load.measure(farAwayNs, 0, false);
       scheduler = new ShardScheduler(2, poller, Thread::new, load);
       first = scheduler.add(_ -> relay());
       second = scheduler.add(_ -> receive());

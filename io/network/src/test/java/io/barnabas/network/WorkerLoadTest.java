@@ -22,7 +22,7 @@ class WorkerLoadTest {
     }
     nowNs += STEP_NS;
     cpuNs += (long) (Math.min(cores, load.width()) * STEP_NS);
-    load.measure(nowNs, 0);
+    load.measure(nowNs, 0, false);
   }
 
   private void pass(int windows, double cores) {
@@ -49,7 +49,7 @@ class WorkerLoadTest {
     for (int i = 0; i < 25; i++) {
       nowNs += STEP_NS;
       cpuNs += (long) (0.8 * load.width() * STEP_NS);
-      load.measure(nowNs, 0);
+      load.measure(nowNs, 0, false);
     }
     assertThat(load.width()).isEqualTo(63);
   }
@@ -80,9 +80,41 @@ class WorkerLoadTest {
 
   @Test
   void stalledWorkersAreReplaced() {
-    load.measure(nowNs, 2);
+    load.measure(nowNs, 2, false);
     assertThat(load.width()).isEqualTo(3);
-    load.measure(nowNs + 1, 0);
+    load.measure(nowNs + 1, 0, false);
     assertThat(load.width()).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0.4, 0.5, 0.6})
+  void waitingShardsGetAllWorkersThoughMuchOfTheirTimeIsStolen(double stolen) {
+    for (int i = 0; i < 20; i++) {
+      passWithBacklog((1 - stolen) * load.width());
+    }
+    assertThat(load.width()).isEqualTo(63);
+  }
+
+  @Test
+  void waitingShardsAddFewWorkersIfNoCoreIsFree() {
+    for (int i = 0; i < 50; i++) {
+      passWithBacklog(Math.min(2, load.width()));
+    }
+    assertThat(load.width()).isEqualTo(8);
+  }
+
+  @Test
+  void aBriefWaitAddsNoWorker() {
+    for (int i = 0; i < 50; i++) {
+      load.measure(nowNs + 1, 0, false);
+      passWithBacklog(0.6 * load.width());
+    }
+    assertThat(load.width()).isEqualTo(2);
+  }
+
+  private void passWithBacklog(double busyCores) {
+    nowNs += STEP_NS;
+    cpuNs += (long) (busyCores * STEP_NS);
+    load.measure(nowNs, 0, true);
   }
 }
