@@ -38,7 +38,8 @@ public final class TransactionCoordinator implements StateMachine {
     this.registrations = new Registrations(context.undoLog(), context.heap());
     this.completions = new Completions(context, registrations, markers, coordinatorEpoch);
     this.participation = new Participation(context, registrations, completions);
-    this.ends = new TransactionEnds(context, registrations, completions, spareIds, false);
+    this.ends =
+        new TransactionEnds(context, registrations, completions, spareIds, new EmptyCommits());
     this.initializations =
         new Initializations(
             context, registrations, completions, ends, spareIds, config.maxTimeoutMs());
@@ -76,12 +77,6 @@ public final class TransactionCoordinator implements StateMachine {
   /** See {@link TransactionEnds#end}. */
   public Decision<ProducerIdentity> end(EndRequest request) {
     return ends.end(request);
-  }
-
-  /** As {@link #end}, but the commit of an empty transaction gets TRANSACTION_ABORTABLE. */
-  @Internal
-  public Decision<ProducerIdentity> endUnlessEmpty(EndRequest request) {
-    return ends.refusingEmptyCommit().end(request);
   }
 
   /**

@@ -15,24 +15,19 @@ import java.util.List;
  * Decides how transactions end. With clients of old, the producer keeps its epoch; one that asks
  * again is known by the state alone. With new ones each end raises the epoch, so that nothing late
  * gets into the next transaction, and who asks again is known by the epoch before.
- *
- * @param refusesEmptyCommit for a producer that commits only after it has sent something
  */
 record TransactionEnds(
     CoordinatorContext context,
     Registrations registrations,
     Completions completions,
     SpareProducerIds spareIds,
-    boolean refusesEmptyCommit) {
-  TransactionEnds refusingEmptyCommit() {
-    return new TransactionEnds(context, registrations, completions, spareIds, true);
-  }
+    EmptyCommits emptyCommits) {
 
   /**
    * Commits or aborts. The answer is the identity that the producer goes on with.
    *
    * @throws RefusedException INVALID_REQUEST, INVALID_PRODUCER_ID_MAPPING, PRODUCER_FENCED,
-   *     INVALID_TXN_STATE, TRANSACTION_ABORTABLE
+   *     INVALID_TXN_STATE, CONCURRENT_TRANSACTIONS
    */
   Decision<ProducerIdentity> end(EndRequest request) {
     return completions.hold().pass(() -> endNow(request));
@@ -49,10 +44,10 @@ record TransactionEnds(
 
   private Decision<ProducerIdentity> endRaising(Registration current, EndRequest request) {
     return switch (current.state()) {
-      case Idle _, Ended _ when refusesEmptyCommit && request.commit() ->
+      case Idle _, Ended _ when request.commit() && !emptyCommits.isConfirmed(current.producer()) ->
           throw new RefusedException(
-              ErrorCode.TRANSACTION_ABORTABLE,
-              "The commit of " + current.transactionalId() + " has overtaken its records");
+              ErrorCode.CONCURRENT_TRANSACTIONS,
+              "The commit of " + current.transactionalId() + " may have overtaken its records");
       // The client can't know whether the broker has added any partition for it (KAFKA-21181).
       case Idle _, Ongoing _, Ended _ -> finish(current, request);
       case Ending _ -> completions.afterEnd(current.transactionalId(), () -> end(request));

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,7 +39,6 @@ class ExactlyOnceSourceTest {
   @TempDir private Path folder;
   private final List<String> copied = new ArrayList<>();
   private String topic;
-  private boolean wasRestarted;
 
   @Test
   void eachLineIsCopiedOnceThoughTheWorkerIsKilled() throws Exception {
@@ -56,12 +54,12 @@ class ExactlyOnceSourceTest {
       reader.seekToBeginning(topic, 0);
       try (Worker worker = new Worker(broker, "copiers", folder.resolve("first"))) {
         worker.run("copier", CONFIGS.formatted(file, topic));
-        readUntil(broker, reader, 1, worker);
+        readUntil(reader, 1, worker);
       }
       abortOpenTransactions(broker);
       Files.write(file, lines.subList(LINES, 2 * LINES), StandardOpenOption.APPEND);
       try (Worker worker = new Worker(broker, "copiers", folder.resolve("second"))) {
-        readUntil(broker, reader, 2 * LINES - KEPT, worker);
+        readUntil(reader, 2 * LINES - KEPT, worker);
       }
     }
     assertThat(copied).isEqualTo(lines.subList(0, copied.size()));
@@ -74,8 +72,7 @@ class ExactlyOnceSourceTest {
     }
   }
 
-  private void readUntil(Broker broker, OfficialConsumer reader, int count, Worker worker)
-      throws Exception {
+  private void readUntil(OfficialConsumer reader, int count, Worker worker) throws Exception {
     int emptyPolls = 0;
     while (copied.size() < count) {
       if (emptyPolls == EMPTY_POLLS) {
@@ -85,27 +82,6 @@ class ExactlyOnceSourceTest {
       List<Incoming> records = reader.poll(POLL_MS);
       records.forEach(record -> copied.add(record.value()));
       emptyPolls = records.isEmpty() ? emptyPolls + 1 : 0;
-      if (emptyPolls % 20 == 19 && !wasRestarted && hasCommittedEarly(broker, worker)) {
-        wasRestarted = true;
-        worker.restartTask("copier");
-      }
-    }
-  }
-
-  /**
-   * Kafka's producer looks for unsent batches before it takes the lock on its requests. If its
-   * sender loses the core in between, EndTxn overtakes the whole transaction, and Kafka's broker
-   * refuses it too. The refusal is right only if the log has none of the transaction's records.
-   */
-  private boolean hasCommittedEarly(Broker broker, Worker worker) throws Exception {
-    if (!worker.status().contains("TransactionAbortableException")) {
-      return false;
-    }
-    try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
-      var partition = new TopicPartition(topic, 0);
-      var state = admin.describeProducers(List.of(partition)).partitionResult(partition).get();
-      return state.activeProducers().stream()
-          .allMatch(it -> it.currentTransactionStartOffset().isEmpty());
     }
   }
 }

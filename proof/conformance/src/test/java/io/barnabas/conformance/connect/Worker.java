@@ -91,13 +91,6 @@ public final class Worker implements AutoCloseable {
     awaitTaken(request);
   }
 
-  void restartTask(String connector) {
-    awaitTaken(
-        HttpRequest.newBuilder(URI.create(url() + "/connectors/" + connector + "/tasks/0/restart"))
-            .POST(BodyPublishers.noBody())
-            .build());
-  }
-
   private void awaitTaken(HttpRequest request) {
     // Only the test's timeout limits the wait: a worker starts slowly on a busy machine.
     while (!isTaken(request)) {

@@ -19,12 +19,6 @@ public final class EndTxnHandler implements ApiHandler<EndTxnRequest> {
   /** Its answer has the epoch that the producer goes on with (KIP-890). */
   private static final int FIRST_VERSION_THAT_RAISES_EPOCH = 5;
 
-  /**
-   * It sends no EndTxn for an empty transaction, but on a busy machine its EndTxn can overtake the
-   * records. To accept that commit would lose them without an error.
-   */
-  private static final String KAFKAS_JAVA_CLIENT = "apache-kafka-java";
-
   private final HostedCoordinators<TransactionCoordinator> coordinators;
 
   public EndTxnHandler(HostedCoordinators<TransactionCoordinator> coordinators) {
@@ -40,14 +34,10 @@ public final class EndTxnHandler implements ApiHandler<EndTxnRequest> {
             new ProducerIdentity(request.producerId(), request.producerEpoch()),
             request.committed(),
             call.version() >= FIRST_VERSION_THAT_RAISES_EPOCH);
-    boolean hasSentRecords = KAFKAS_JAVA_CLIENT.equals(call.clientSoftware());
+
     call.answer(
         coordinators
-            .askFor(
-                call,
-                TRANSACTIONAL_ID,
-                request.transactionalId(),
-                it -> hasSentRecords ? it.endUnlessEmpty(end) : it.end(end))
+            .askFor(call, TRANSACTIONAL_ID, request.transactionalId(), it -> it.end(end))
             .thenApply(
                 next -> new EndTxnResponse().producerId(next.id()).producerEpoch(next.epoch()))
             .exceptionally(Failure.told(why -> refusal(why, call.version()))));
