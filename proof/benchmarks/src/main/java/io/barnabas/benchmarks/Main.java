@@ -73,7 +73,7 @@ public final class Main implements Callable<Integer> {
   @Option(
       names = "--headline",
       description =
-          "The single-broker tables of docs/benchmarks.md. Their chart goes to proof/benchmarks/target/benchmarks.svg.")
+          "The headline tables of docs/benchmarks.md. Those of three nodes need root. Their chart goes to proof/benchmarks/target/benchmarks.svg.")
   private boolean isHeadline;
 
   @Option(
@@ -92,7 +92,7 @@ public final class Main implements Callable<Integer> {
   @Option(
       names = "--seconds",
       description =
-          "Length of a measured window. Default: 10; 8 for everyday loads; 40 for capped rows; 5 for the other rows of --headline")
+          "Length of a measured window. Default: 10; 8 for everyday loads; 30 for three-nodes; 40 for capped rows; 5 for the other rows of --headline")
   private @Nullable Integer seconds;
 
   @Option(
@@ -242,7 +242,10 @@ public final class Main implements Callable<Integer> {
       throw new ParameterException(new CommandLine(this), "--headline chooses its rows itself");
     }
     if (isHeadline) {
-      return List.of(new Part(SteadyRows.ONE_BROKER, count), new Part(rows(), count));
+      return List.of(
+          new Part(allRows().threeNodes(), count),
+          new Part(SteadyRows.ONE_BROKER, count),
+          new Part(rows(), count));
     }
     if (!isOrdinaryDisk) {
       return rows().stream().collect(Collectors.partitioningBy(Rows::isCapped)).values().stream()
@@ -295,12 +298,15 @@ public final class Main implements Callable<Integer> {
     return parts.group(2) == null ? told : told.withOneShard();
   }
 
+  private Rows allRows() {
+    return new Rows(
+        coldGigabytes,
+        restartGigabytes,
+        new CloudVolume.Kind(Objects.requireNonNull(root), fileSystem, slowdown));
+  }
+
   private List<Row> rows() {
-    Rows all =
-        new Rows(
-            coldGigabytes,
-            restartGigabytes,
-            new CloudVolume.Kind(Objects.requireNonNull(root), fileSystem, slowdown));
+    Rows all = allRows();
     if (only.isEmpty()) {
       return isHeadline ? all.headline() : all.everyday();
     }
@@ -327,7 +333,9 @@ public final class Main implements Callable<Integer> {
     if (part.isSteady()) {
       Duration bound = secondsOr(warmUpSeconds, 40);
       return new Windows(
-          Collections.min(List.of(STEADY_STEP, bound)), bound, secondsOr(seconds, 8));
+          Collections.min(List.of(STEADY_STEP, bound)),
+          bound,
+          secondsOr(seconds, part.rows().stream().anyMatch(Rows::isOnThreeVolumes) ? 30 : 8));
     }
     return new Windows(
         secondsOr(warmUpSeconds, isHeadline ? 2 : 8),

@@ -3,6 +3,7 @@ package io.barnabas.benchmarks.client;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -89,11 +90,16 @@ public final class SteadyClients implements AutoCloseable {
    * until every group has consumed the sent records.
    */
   public Outcome run(Duration time, int perSecond) {
+    return run(time, perSecond, () -> false);
+  }
+
+  /** Like {@link #run(Duration, int)}, but stops sending once {@code isOver} holds. */
+  public Outcome run(Duration time, int perSecond, BooleanSupplier isOver) {
     long startNanos = System.nanoTime();
     long total = time.toMillis() * perSecond / 1_000;
     long count = 0;
     for (long now = startNanos;
-        count < total && now - startNanos < 2 * time.toNanos();
+        count < total && now - startNanos < 2 * time.toNanos() && !isOver.getAsBoolean();
         now = System.nanoTime()) {
       long dueNanos = startNanos + (count + 1) * 1_000_000_000 / perSecond;
       if (dueNanos > now) {

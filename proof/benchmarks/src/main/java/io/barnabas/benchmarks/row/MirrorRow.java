@@ -21,11 +21,17 @@ import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 
 /**
- * Mirrors a backlog from Apache Kafka, then a steady load at half the rate achieved on the backlog.
+ * Mirrors a backlog from Apache Kafka, then steady loads at a fixed rate and at half the rate
+ * achieved on the backlog.
  */
 record MirrorRow(long bytes) implements Row {
   private static final String BACKLOG = "mirror-backlog";
   private static final String STEADY = "mirror-steady";
+  private static final String FIXED = "mirror-fixed";
+
+  /** A rate that MirrorMaker sustains on two cores. */
+  private static final double FIXED_BYTES_PER_SECOND = 58e6;
+
   private static final int PARTITIONS = ProduceRow.PARTITIONS;
   private static final int IN_FLIGHT = 20;
   private static final long SAMPLE_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -45,19 +51,21 @@ record MirrorRow(long bytes) implements Row {
         BrokerProcess target = BrokerProcess.start(session.contestant(), session.data());
         AdminConnection original = AdminConnection.open(source.address());
         AdminConnection copy = AdminConnection.open(target.address())) {
+      Uuid fixed = original.createTopic(FIXED, PARTITIONS);
       Uuid steady = original.createTopic(STEADY, PARTITIONS);
       Filling.Filled filled = Filling.ofBacklog(BACKLOG, bytes).into(source, session.data());
-      try (Mirror mirror = Mirror.start(session.contestant(), source, target, name());
-          LoadGenerator generator = LoadGenerator.towards(source.address())) {
+      try (Mirror mirror = Mirror.start(session.contestant(), source, target, name())) {
         double batchesPerSecond = copyBacklog(session.of(target), mirror, copy, filled);
         awaitRecords(copy, BACKLOG, PARTITIONS, filled.records());
-        BrokerProcess.writeBackDirtyPages(session.data());
-        DeviceFigures.awaitIdle(session.data());
+        var meter = new LagMeter(session, source, original, copy, filled.batch());
+        session.record(
+            Metric.MIRROR_FIXED_P50,
+            Metric.MIRROR_FIXED_P99,
+            meter.lag(FIXED, fixed, FIXED_BYTES_PER_SECOND / filled.batch().sizeInBytes()));
         session.record(
             Metric.MIRROR_LAG_P50,
             Metric.MIRROR_LAG_P99,
-            lag(session, generator, copy, steady, filled.batch(), batchesPerSecond / 2));
-        awaitRecords(copy, STEADY, PARTITIONS, original.recordCount(STEADY, PARTITIONS));
+            meter.lag(STEADY, steady, batchesPerSecond / 2));
       }
       source.kill();
       target.kill();
@@ -102,43 +110,69 @@ record MirrorRow(long bytes) implements Row {
     return batches / seconds;
   }
 
-  /**
-   * Samples the mirror lag in ns: the time since the oldest uncopied batch was scheduled to be
-   * produced.
-   */
-  private static Histogram lag(
+  private record LagMeter(
       Session session,
-      LoadGenerator generator,
+      BrokerProcess source,
+      AdminConnection original,
       AdminConnection copy,
-      Uuid topic,
-      Batch batch,
-      double batchesPerSecond)
-      throws IOException {
-    long intervalNs = (long) (PARTITIONS * 1e9 / batchesPerSecond);
-    long startNs = System.nanoTime();
-    List<LoadConnection> connections = new ArrayList<>();
-    for (int partition = 0; partition < PARTITIONS; partition++) {
-      connections.add(
-          generator.connect(
-              new PacedProducer(
-                  ProduceFrame.of(topic, List.of(partition), batch), startNs, intervalNs),
-              IN_FLIGHT));
+      Batch batch) {
+    /**
+     * Samples the mirror lag in ns: how long the producers take to write what the mirror lacks of
+     * the source's records.
+     */
+    Histogram lag(String name, Uuid topic, double batchesPerSecond) throws IOException {
+      BrokerProcess.writeBackDirtyPages(session.data());
+      DeviceFigures.awaitIdle(session.data());
+      try (LoadGenerator generator = LoadGenerator.towards(source.address())) {
+        return sample(generator, name, topic, batchesPerSecond);
+      }
     }
-    Histogram lag = new Histogram(3);
-    long endNs = SETTLE_NS + session.windows().measured().toNanos();
-    for (long sampleNs = SETTLE_NS; sampleNs < endNs; sampleNs += SAMPLE_NS) {
-      do {
-        for (LoadConnection connection : connections) {
-          connection.fill();
-        }
-        generator.pump(1);
-      } while (System.nanoTime() - startNs < sampleNs);
-      long batches =
-          copy.endOffsets(STEADY, PARTITIONS).orElseThrow().getMin() / batch.recordCount();
-      lag.recordValue(Math.max(0, System.nanoTime() - startNs - batches * intervalNs));
+
+    private Histogram sample(
+        LoadGenerator generator, String name, Uuid topic, double batchesPerSecond)
+        throws IOException {
+      long intervalNs = (long) (PARTITIONS * 1e9 / batchesPerSecond);
+      long startNs = System.nanoTime();
+      List<LoadConnection> connections = new ArrayList<>();
+      for (int partition = 0; partition < PARTITIONS; partition++) {
+        connections.add(
+            generator.connect(
+                new PacedProducer(
+                    ProduceFrame.of(topic, List.of(partition), batch), startNs, intervalNs),
+                IN_FLIGHT));
+      }
+      Histogram lag = new Histogram(3);
+      Histogram sourceLag = new Histogram(3);
+      long endNs = SETTLE_NS + session.windows().measured().toNanos();
+      for (long sampleNs = SETTLE_NS; sampleNs < endNs; sampleNs += SAMPLE_NS) {
+        do {
+          for (LoadConnection connection : connections) {
+            connection.fill();
+          }
+          generator.pump(1);
+        } while (System.nanoTime() - startNs < sampleNs);
+        long copied = copy.recordCount(name, PARTITIONS);
+        long written = original.recordCount(name, PARTITIONS);
+        double nsPerRecord = (double) (System.nanoTime() - startNs) / Math.max(1, written);
+        lag.recordValue((long) ((written - copied) * nsPerRecord));
+        sourceLag.recordValue(
+            Math.max(
+                0,
+                System.nanoTime()
+                    - startNs
+                    - written * intervalNs / PARTITIONS / batch.recordCount()));
+      }
+      generator.drain();
+      awaitRecords(copy, name, PARTITIONS, original.recordCount(name, PARTITIONS));
+      long lateNs = sourceLag.getValueAtPercentile(50);
+      if (lateNs > SAMPLE_NS) {
+        session.note(
+            name,
+            "the source itself was %d ms behind the offered rate (p50)"
+                .formatted(lateNs / 1_000_000));
+      }
+      return lag;
     }
-    generator.drain();
-    return lag;
   }
 
   static void awaitRecords(AdminConnection copy, String topic, int partitions, long records)

@@ -171,6 +171,15 @@ public record Rows(int coldGigabytes, int restartGigabytes, CloudVolume.Kind vol
         named("disk-overwrite"));
   }
 
+  /** The headline rows with three replicas. */
+  public List<Row> threeNodes() {
+    return ThreeNodesRow.headline(volumes);
+  }
+
+  public static boolean isOnThreeVolumes(Row row) {
+    return row instanceof ThreeNodesRow;
+  }
+
   private Row named(String name) {
     return all().stream().filter(row -> row.name().equals(name)).findFirst().orElseThrow();
   }
@@ -212,6 +221,8 @@ public record Rows(int coldGigabytes, int restartGigabytes, CloudVolume.Kind vol
                     Metric.TIERED_PRODUCE_BEFORE,
                     Shape.batches(4, 5, BATCH_RECORDS))),
             new TieredReplicaRow(coldGigabytes * GIGABYTE),
+            new TieredJoinRow(coldGigabytes * GIGABYTE),
+            new CommitFailuresRow(),
             new TieredHeapRow(),
             new BackupCostRow(),
             new BackupCommitRow(),
@@ -235,6 +246,8 @@ public record Rows(int coldGigabytes, int restartGigabytes, CloudVolume.Kind vol
             SteadyRows.HALVES,
             FootprintRow.ALL,
             CappedRow.all(volumes),
+            threeNodes(),
+            ThreeNodesRow.parts(volumes),
             List.of(CLIENTS, BEYOND_MEMORY),
             restarts)
         .flatMap(List::stream)

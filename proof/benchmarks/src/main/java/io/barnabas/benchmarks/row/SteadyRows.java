@@ -113,6 +113,9 @@ public final class SteadyRows {
   private SteadyRows() {}
 
   public static boolean contains(Row row) {
-    return ONE_BROKER.contains(row) || OWN_BROKERS.contains(row) || HALVES.contains(row);
+    return ONE_BROKER.contains(row)
+        || OWN_BROKERS.contains(row)
+        || HALVES.contains(row)
+        || Rows.isOnThreeVolumes(row);
   }
 }

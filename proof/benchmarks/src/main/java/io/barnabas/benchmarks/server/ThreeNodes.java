@@ -22,7 +22,12 @@ public final class ThreeNodes implements AutoCloseable {
 
   private final Map<Integer, BrokerProcess> nodes = new ConcurrentHashMap<>();
 
-  private ThreeNodes() {}
+  private final List<String> controllers = new ArrayList<>();
+  private final boolean encrypts;
+
+  private ThreeNodes(boolean encrypts) {
+    this.encrypts = encrypts;
+  }
 
   /** Starts them side by side, for none answers before it has a majority. */
   public static ThreeNodes start(Contestant contestant, Path parent) throws IOException {
@@ -38,17 +43,40 @@ public final class ThreeNodes implements AutoCloseable {
   /** Starts each node under a folder of its own. */
   public static ThreeNodes start(
       Contestant contestant, IntFunction<Path> parents, List<String> launcher) throws IOException {
-    List<String> controllers = new ArrayList<>();
+    return start(new ThreeNodes(false), contestant, parents, launcher);
+  }
+
+  /**
+   * The nodes replicate over TLS, and offer TLS to clients. They share the key in node 0's parent
+   * folder.
+   */
+  public static ThreeNodes startEncrypted(Contestant contestant, IntFunction<Path> parents)
+      throws IOException {
+    Path authority = Certificates.authorityIn(parents.apply(0));
+    Contestant keyed =
+        contestant
+            .with(Certificates.settings(parents.apply(0)).toArray(String[]::new))
+            .with(
+                "ssl.truststore.type=PEM",
+                "ssl.truststore.location=" + authority,
+                "inter.broker.listener.name=SSL",
+                "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SSL:SSL,CONTROLLER:PLAINTEXT");
+    ThreeNodes cluster = start(new ThreeNodes(true), keyed, parents, List.of());
+    Files.copy(authority, Certificates.authorityIn(cluster.node(0).folder()));
+    return cluster;
+  }
+
+  private static ThreeNodes start(
+      ThreeNodes cluster, Contestant contestant, IntFunction<Path> parents, List<String> launcher)
+      throws IOException {
     for (int _ : IDS) {
-      controllers.add("localhost:" + BrokerProcess.freePort());
+      cluster.controllers.add("localhost:" + BrokerProcess.freePort());
     }
-    ThreeNodes cluster = new ThreeNodes();
     List<CompletableFuture<Void>> starts = new ArrayList<>();
     for (int id : IDS) {
       Runnable start =
           () ->
-              cluster.nodes.put(
-                  id, startNode(contestant, parents.apply(id), id, controllers, launcher));
+              cluster.nodes.put(id, cluster.startNode(contestant, parents.apply(id), id, launcher));
       starts.add(CompletableFuture.runAsync(start, Thread::startVirtualThread));
     }
     try {
@@ -60,13 +88,18 @@ public final class ThreeNodes implements AutoCloseable {
     }
   }
 
-  private static BrokerProcess startNode(
-      Contestant contestant, Path parent, int id, List<String> controllers, List<String> launcher) {
+  /** Adds a broker that is no controller. */
+  public void join(Contestant contestant, Path parent, int id) {
+    nodes.put(id, startNode(contestant, parent, id, List.of()));
+  }
+
+  private BrokerProcess startNode(
+      Contestant contestant, Path parent, int id, List<String> launcher) {
     try {
       Path folder = Files.createTempDirectory(parent, "node");
       int port = BrokerProcess.freePort();
       List<String> command = new ArrayList<>(launcher);
-      command.addAll(contestant.prepareNode(folder, port, settings(id, port, controllers)));
+      command.addAll(contestant.prepareNode(folder, port, settings(id, port)));
       return BrokerProcess.start(
           command, folder, new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     } catch (IOException e) {
@@ -74,15 +107,19 @@ public final class ThreeNodes implements AutoCloseable {
     }
   }
 
-  private static List<String> settings(int id, int port, List<String> controllers) {
+  private List<String> settings(int id, int port) {
+    boolean isVoter = IDS.contains(id);
     String listeners =
-        "PLAINTEXT://localhost:%d,CONTROLLER://%s".formatted(port, controllers.get(id));
+        "PLAINTEXT://localhost:"
+            + port
+            + (encrypts ? ",SSL://localhost:" + Contestant.tlsPort(port) : "")
+            + (isVoter ? ",CONTROLLER://" + controllers.get(id) : "");
     String voters =
         IDS.stream()
             .map(voter -> voter + "@" + controllers.get(voter))
             .collect(Collectors.joining(","));
     return List.of(
-        "process.roles=broker,controller",
+        isVoter ? "process.roles=broker,controller" : "process.roles=broker",
         "node.id=" + id,
         "listeners=" + listeners,
         "advertised.listeners=" + listeners,
