@@ -40,6 +40,20 @@ public interface Shard extends Executor {
     execute(task);
   }
 
+  /**
+   * As {@link #execute}, but the task may wait until other work makes the shard run. Any thread.
+   */
+  @Internal
+  default void executeLazily(Runnable task) {
+    execute(task);
+  }
+
+  /** As {@link #executeWhenQuiet}, for a thread-safe action, which needs no turn of this shard. */
+  @Internal
+  default void signalWhenQuiet(Runnable action) {
+    executeWhenQuiet(action);
+  }
+
   /** Has the posted tasks run. Any thread. */
   @Internal
   default void wake() {}

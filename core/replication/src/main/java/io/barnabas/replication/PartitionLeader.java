@@ -120,7 +120,8 @@ public final class PartitionLeader implements Role {
         || !log.advanceHighWatermark(inSync.commonEnd(log.writtenOffset()))) {
       return;
     }
-    signal();
+    // Followers get the new high watermark with their next records, or at a recheck.
+    consumers.signal();
     commits.complete(log.highWatermark());
     if (sendsToNearest || isFrozen) {
       // Consumers read there up to where the followers know it to be committed.
@@ -376,8 +377,10 @@ public final class PartitionLeader implements Role {
       return Advice.RESPOND;
     }
     // What waits for other followers may end by time, or when they are fenced. Fetches drive that.
-    boolean isAtRest = log().highWatermark() == endOffset && deletions.isEmpty();
-    return hasAll && isAtRest && !replica.mayHaveLostStart() ? Advice.WAIT : Advice.POLL;
+    if (!hasAll || !deletions.isEmpty() || replica.mayHaveLostStart()) {
+      return Advice.POLL;
+    }
+    return log().highWatermark() == endOffset ? Advice.WAIT : Advice.RECHECK;
   }
 
   /** Credits a follower with the requests of its session that did not come here. */

@@ -32,6 +32,10 @@ public abstract class Subscription {
   public enum Advice {
     /** The same read gives the same result until the subscription fires. */
     WAIT,
+    /**
+     * Like {@link #WAIT}, but read again soon, because the high watermark moves without a signal.
+     */
+    RECHECK,
     /** Read on every request, because time or other brokers' state may change the result. */
     POLL,
     /** Like {@link #POLL}, and respond to the current request at once. */

@@ -58,7 +58,7 @@ class SharedFetchesTest implements Transport {
   @BeforeEach
   void follow() {
     cluster.address = InetSocketAddress.createUnresolved("leader", 1);
-    var settings = new FetchSettings(500, 1, 10 << 20, 1 << 20, 5_000);
+    var settings = new FetchSettings(500, 1, 1 << 20, 1 << 20, 5_000);
     List<ShardFetchers> fetchers =
         process.shards().stream()
             .map(
@@ -169,6 +169,12 @@ class SharedFetchesTest implements Transport {
     log.add(batch);
   }
 
+  private void flood(int partition) {
+    for (int i = 0; i < 3; i++) {
+      append(partition, HEAVY_BYTES);
+    }
+  }
+
   private List<Set<Integer>> partitionsBySession() {
     return sessions.stream().map(Map::keySet).toList();
   }
@@ -196,13 +202,21 @@ class SharedFetchesTest implements Transport {
   }
 
   @Test
-  void aBusyShardGetsItsOwnSessionAndGivesItUpWhenItIsCalm() {
+  void oneLargeResponseSplitsNoSession() {
     append(1, HEAVY_BYTES);
+    append(3, HEAVY_BYTES);
+    assertCaughtUp();
+    assertThat(sessions).hasSize(1);
+  }
+
+  @Test
+  void aBusyShardGetsItsOwnSessionAndGivesItUpWhenItIsCalm() {
+    flood(1);
     append(1, 10);
     assertCaughtUp();
     assertThat(partitionsBySession()).containsExactly(Set.of(0, 2, 3, 4, 6, 7), Set.of(1, 5));
 
-    cluster.passMs(61_000);
+    cluster.passMs(11_000);
     append(5, 10);
     assertCaughtUp();
     assertThat(sessions).hasSize(1);
@@ -210,8 +224,8 @@ class SharedFetchesTest implements Transport {
 
   @Test
   void aReturnThatFindsTheSharedSessionBusyDoublesTheWait() {
-    for (int waitMs : List.of(60_000, 120_000, 240_000)) {
-      append(1, HEAVY_BYTES);
+    for (int waitMs : List.of(10_000, 20_000, 40_000)) {
+      flood(1);
       cluster.passMs(waitMs - 1_000);
       assertThat(sessions).hasSize(2);
       cluster.passMs(3_000);
@@ -254,8 +268,8 @@ class SharedFetchesTest implements Transport {
     for (int step = 0; step < 300; step++) {
       int partition = random.nextInt(PARTITIONS);
       switch (random.nextInt(60)) {
-        case 0 -> cluster.passMs(61_000);
-        case 1, 2 -> append(partition, HEAVY_BYTES);
+        case 0 -> cluster.passMs(11_000);
+        case 1, 2 -> flood(partition);
         case 3, 4, 5, 6 -> replicas.get(partition).apply(terms(Assignment.NO_LEADER, ++epoch));
         case 7, 8, 9, 10, 11, 12, 13, 14 -> replicas.get(partition).apply(terms(2, ++epoch));
         case 15, 16 -> stall();

@@ -118,4 +118,32 @@ class SubscriptionTest {
     assertThat(sessionId).isPositive();
     assertThat(currentWhenWoken).containsExactly(false);
   }
+
+  private FetchContext begin(int epoch) {
+    var request =
+        new FetchSessionRequest(sessionId, epoch, false, List.of(all.getLast()), List.of());
+    return sessions.begin(request, this, true);
+  }
+
+  @Test
+  void aBusyPartitionsHighWatermarkWaitsForItsNextRecordsOrARecheck() {
+    fetch(0, "");
+    for (int epoch = 1; epoch <= 2; epoch++) {
+      FetchContext context = begin(epoch);
+      SessionPartition partition = context.takeDue().getFirst();
+      context.tells(partition, new PartitionNews(false, true, false, 0, 0), 0, true);
+      if (epoch == 2) {
+        assertThat(context.postpones(partition, new PartitionNews(false, false, false, 2, 1)))
+            .as("a new log start offset")
+            .isFalse();
+        var committed = new PartitionNews(false, false, false, 2, 0);
+        assertThat(context.postpones(partition, committed)).isTrue();
+        assertThat(context.takeDue()).isEmpty();
+        cluster.passMs(100);
+        assertThat(context.takeDue()).containsExactly(partition);
+        assertThat(context.postpones(partition, committed)).isFalse();
+      }
+      context.end(true);
+    }
+  }
 }

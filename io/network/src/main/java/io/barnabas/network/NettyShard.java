@@ -93,6 +93,18 @@ public final class NettyShard implements Shard {
     loop.wake();
   }
 
+  @Internal
+  @Override
+  public void executeLazily(Runnable task) {
+    loop.executeLazily(task);
+  }
+
+  @Internal
+  @Override
+  public void signalWhenQuiet(Runnable action) {
+    loop.signalWhenQuiet(action);
+  }
+
   @Override
   public Clock clock() {
     return clock;

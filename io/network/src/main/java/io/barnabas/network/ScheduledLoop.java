@@ -180,6 +180,21 @@ final class ScheduledLoop extends AbstractScheduledEventExecutor implements IoEv
         });
   }
 
+  @Override
+  public void executeLazily(Runnable task) {
+    checkOpen();
+    tasks.add(task);
+  }
+
+  @Override
+  public void signalWhenQuiet(Runnable action) {
+    if (inEventLoop()) {
+      atTurnEnd.add(() -> scheduler.defer(action));
+    } else {
+      executeWhenQuiet(action);
+    }
+  }
+
   private void checkOpen() {
     if (state == State.CLOSED) {
       throw new RejectedExecutionException("event executor terminated");

@@ -25,4 +25,14 @@ interface ShardLoop {
 
   /** See {@link io.barnabas.environment.Shard#wake}. */
   default void wake() {}
+
+  /** See {@link io.barnabas.environment.Shard#executeLazily}. */
+  default void executeLazily(Runnable task) {
+    events().execute(task);
+  }
+
+  /** See {@link io.barnabas.environment.Shard#signalWhenQuiet}. */
+  default void signalWhenQuiet(Runnable action) {
+    executeWhenQuiet(action);
+  }
 }

@@ -85,8 +85,12 @@ final class FetchAnswer {
     count(target, sizeBytes);
     ReplicaRead read = target.read();
     long stableOffset = read == null ? UNKNOWN_OFFSET : read.lastStableOffset();
-    if (context.tells(
-        target.entry(), news(target, sizeBytes > 0), stableOffset, target.isIdle(readCommitted))) {
+    PartitionNews news = news(target, sizeBytes > 0);
+    boolean isIdle = target.isIdle(readCommitted);
+    if (isIdle && reader.isFollower() && context.postpones(target.entry(), news)) {
+      return;
+    }
+    if (context.tells(target.entry(), news, stableOffset, isIdle)) {
       partitionsOf(topics, target.wanted().key()).add(answer(target, records));
     }
   }

@@ -139,7 +139,11 @@ final class FetchExecution {
             batch.ask(partition, question), late -> FetchTarget.close(late.data().data())),
         (result, failure) -> {
           if (failure == null) {
-            target.succeed(result, question.advice(result));
+            Subscription.Advice advice = question.advice(result);
+            target.succeed(result, advice);
+            if (advice == Subscription.Advice.RECHECK) {
+              context.recheckSoon(target.entry());
+            }
           } else {
             target.fail(failure);
           }

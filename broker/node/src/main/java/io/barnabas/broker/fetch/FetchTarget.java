@@ -134,7 +134,7 @@ final class FetchTarget {
 
   /** Whether another read would find nothing, until the subscription fires. */
   boolean isIdle(boolean readCommitted) {
-    return advice == Advice.WAIT
+    return (advice == Advice.WAIT || advice == Advice.RECHECK)
         && read != null
         && read.data().isEmpty()
         && !read.isUrgent()

@@ -84,7 +84,7 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
   private void wakeAfterTurn(Shard caller) {
     try {
       waker = caller;
-      caller.executeWhenQuiet(this::wake);
+      caller.signalWhenQuiet(this::wake);
     } catch (RejectedExecutionException e) {
       wake();
     }

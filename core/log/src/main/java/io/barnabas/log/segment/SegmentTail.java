@@ -135,7 +135,8 @@ public final class SegmentTail {
       return;
     }
     try {
-      shard.execute(() -> memory.giveBack(lent));
+      // No append depends on this: at most a quarter of the memory is lent.
+      shard.executeLazily(() -> memory.giveBack(lent));
     } catch (RejectedExecutionException e) {
       LOG.debug("A shard that has ended needs no memory back");
     }

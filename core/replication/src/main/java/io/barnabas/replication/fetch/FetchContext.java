@@ -106,6 +106,33 @@ public final class FetchContext {
     return partition.registration;
   }
 
+  /** Has the partition read again after a short time, even if its subscription does not fire. */
+  @Internal
+  public void recheckSoon(SessionPartition partition) {
+    session.recheckSoon(partition);
+  }
+
+  /**
+   * Leaves an idle partition out of a follower's response if only its high watermark is new, and
+   * its next records are about to carry that. Otherwise returns false, and {@link #tells} has to
+   * follow.
+   */
+  @Internal
+  public boolean postpones(SessionPartition partition, PartitionNews news) {
+    PartitionNews told = partition.lastTold;
+    boolean postpones =
+        named == null
+            && isCurrent()
+            && told != null
+            && news.highWatermark() > told.highWatermark()
+            && news.logStartOffset() == told.logStartOffset()
+            && session.expectsRecords(partition);
+    if (postpones) {
+      session.recheckSoon(partition);
+    }
+    return postpones;
+  }
+
   /** The partition was refused without asking its replica, which must not count on this session. */
   @Internal
   public void unsubscribe(SessionPartition partition) {
@@ -147,6 +174,7 @@ public final class FetchContext {
     partition.lastStableOffset = lastStableOffset;
     if (news.hasRecords() && named == null) {
       session.moveToEnd(partition);
+      session.noteRecords(partition);
     }
     if (!isIdle || !isCurrent()) {
       session.markDue(partition);

@@ -22,6 +22,9 @@ final class FetchSession {
   /** The id of a session that its client knows nothing of. */
   static final int IMPLICIT = 0;
 
+  /** How long a follower's session may go without reading, or reporting, a new high watermark. */
+  private static final long RECHECK_NS = 100_000_000;
+
   final int id;
   final boolean usesTopicIds;
   final SessionInbox inbox = new SessionInbox();
@@ -38,6 +41,8 @@ final class FetchSession {
   private final Clock clock;
   private final Map<FetchKey, SessionPartition> partitions = new LinkedHashMap<>();
   private List<SessionPartition> due = new ArrayList<>();
+  private final List<SessionPartition> rechecks = new ArrayList<>();
+  private long recheckAtNs;
   private @Nullable Collection<FetchKey> topics;
   private @Nullable FetchContext current;
   private @Nullable Object conditions;
@@ -191,6 +196,27 @@ final class FetchSession {
     }
   }
 
+  void recheckSoon(SessionPartition partition) {
+    if (rechecks.isEmpty()) {
+      recheckAtNs = clock.monotonicNs() + RECHECK_NS;
+    }
+    if (!partition.awaitsRecheck) {
+      partition.awaitsRecheck = true;
+      rechecks.add(partition);
+    }
+  }
+
+  /** Notes that a response has records of the partition. */
+  void noteRecords(SessionPartition partition) {
+    partition.isBusy = lastUsedNs - partition.recordsNs < RECHECK_NS;
+    partition.recordsNs = lastUsedNs;
+  }
+
+  /** Whether the partition is likely to have more records before a recheck. */
+  boolean expectsRecords(SessionPartition partition) {
+    return partition.isBusy && clock.monotonicNs() - partition.recordsNs < RECHECK_NS;
+  }
+
   void assume(Object next) {
     if (!next.equals(conditions)) {
       partitions().forEach(this::markDue);
@@ -201,6 +227,13 @@ final class FetchSession {
   List<SessionPartition> due() {
     for (SessionPartition it = inbox.poll(); it != null; it = inbox.poll()) {
       markDue(it);
+    }
+    if (!rechecks.isEmpty() && clock.monotonicNs() >= recheckAtNs) {
+      for (SessionPartition it : rechecks) {
+        it.awaitsRecheck = false;
+        markDue(it);
+      }
+      rechecks.clear();
     }
     return due;
   }

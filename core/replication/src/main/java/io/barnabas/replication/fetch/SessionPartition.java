@@ -18,6 +18,12 @@ public final class SessionPartition {
   /** Whether the session has to read this partition. */
   boolean isDue;
 
+  boolean awaitsRecheck;
+
+  /** When it last had records, and (next field) whether it had others shortly before. */
+  long recordsNs;
+
+  boolean isBusy;
   boolean isRemoved;
   SessionInbox.@Nullable Registration registration;
 

@@ -23,6 +23,11 @@ import java.util.function.Supplier;
 final class FetcherShardCalls {
   private static final long LATE_MS = 50;
 
+  /**
+   * A second wait. After a pause of the whole process, all shards seem late although none is slow.
+   */
+  private static final long GRACE_MS = 20;
+
   private final Shard shard;
   private final DeadlineTimer timer;
   private final Set<Question> open = new LinkedHashSet<>();
@@ -37,7 +42,8 @@ final class FetcherShardCalls {
 
   private static final class Question {
     final ShardFollowers asked;
-    final long dueNs;
+    long dueNs;
+    boolean isInGrace;
     final CompletableFuture<Optional<Changes>> answer = new CompletableFuture<>();
 
     /** Set by whichever comes first: the shard starting the call, or the fetcher withdrawing it. */
@@ -81,9 +87,11 @@ final class FetcherShardCalls {
   private long withdrawLate(long nowNs) {
     List<Question> due = new ArrayList<>(open);
     due.removeIf(it -> it.dueNs > nowNs);
-    due.forEach(open::remove);
     for (Question question : due) {
-      if (question.claim()) {
+      if (!question.isInGrace) {
+        question.isInGrace = true;
+        question.dueNs = timer.after(GRACE_MS);
+      } else if (open.remove(question) && question.claim()) {
         late.add(question.asked);
         question.answer.complete(Optional.empty());
       }

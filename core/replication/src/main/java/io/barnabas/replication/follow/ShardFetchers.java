@@ -55,6 +55,10 @@ public final class ShardFetchers implements LeaderFetches {
     return shard;
   }
 
+  int shardCount() {
+    return ofAllShards.size();
+  }
+
   LeaderFetcher fetcherOf(Route route) {
     return fetchers.computeIfAbsent(
         route, _ -> new LeaderFetcher(shard, transport, brokers, settings, route.leader()));

@@ -77,7 +77,8 @@ final class ShardFollowers {
     this.route = route;
     host = shared;
     shard = own.shard();
-    choice = new FetchSessionPolicy();
+    choice =
+        new FetchSessionPolicy(settings.maxBytes(), own.shardCount(), shard.clock().monotonicNs());
     followers = new FollowerSession(settings.partitionMaxBytes());
     writes = new FollowerWrites(shard, settings.maxBytes(), this::fetchSoon, this::onChangeOfAll);
   }
