@@ -9,6 +9,8 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.log.directory.DiskSpace;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.Tiering;
 import io.barnabas.metadata.session.Balancer;
 import io.barnabas.metadata.session.Balancer.PartitionName;
 import io.barnabas.protocol.ErrorCode;
@@ -16,9 +18,12 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.message.DescribeLogDirsResponse.DescribeLogDirsResult;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,10 +32,16 @@ import org.slf4j.LoggerFactory;
 final class BrokerDisks {
   private static final Logger log = LoggerFactory.getLogger(BrokerDisks.class);
 
+  private static final long REMEMBER_NS = TimeUnit.HOURS.toNanos(1);
+
   private final Shard home;
   private final OtherBrokers brokers;
   private final Supplier<ClusterImage> image;
+  private Map<PartitionName, Measured> tiered = Map.of();
   private boolean hasWarned;
+
+  /** A tiered partition's size, and where its replicas were then. */
+  private record Measured(long sizeBytes, Set<Integer> replicas, long atNs) {}
 
   BrokerDisks(Shard home, OtherBrokers brokers, Supplier<ClusterImage> image) {
     this.home = home;
@@ -44,11 +55,13 @@ final class BrokerDisks {
    */
   CompletionStage<Balancer.Disks> measure() {
     Balancer.Disks disks = new Balancer.Disks(new HashMap<>(), new HashMap<>());
+    Map<PartitionName, Map<Integer, Long>> replicas = new HashMap<>();
     return Stages.all(
             image.get().brokers().values().stream()
                 .filter(BrokerRegistration::isInService)
                 .toList(),
-            it -> ask(it.id(), disks))
+            it -> ask(it.id(), disks, replicas))
+        .thenRun(() -> addGrowth(disks, replicas))
         .handle(
             outcome(
                 (_, failure) -> {
@@ -63,7 +76,34 @@ final class BrokerDisks {
                 }));
   }
 
-  private CompletionStage<Void> ask(int broker, Balancer.Disks disks) {
+  /**
+   * A moved replica of a tiered partition starts almost empty, and then grows to its former size.
+   * Without that growth, a new broker would never seem to have its share, or to be full.
+   */
+  private void addGrowth(Balancer.Disks disks, Map<PartitionName, Map<Integer, Long>> replicas) {
+    long nowNs = home.clock().monotonicNs();
+    Map<PartitionName, Measured> before = tiered;
+    tiered = new HashMap<>();
+    replicas.forEach(
+        (name, sizes) -> {
+          var now =
+              new Measured(Collections.max(sizes.values()), Set.copyOf(sizes.keySet()), nowNs);
+          Measured then = before.getOrDefault(name, now);
+          boolean hasMoved =
+              !then.replicas().equals(now.replicas()) && nowNs - then.atNs() < REMEMBER_NS;
+          Measured full = hasMoved && then.sizeBytes() > now.sizeBytes() ? then : now;
+          tiered.put(name, full);
+          disks.sizeBytes().put(name, full.sizeBytes());
+          sizes.forEach(
+              (broker, bytes) ->
+                  disks
+                      .roomBytes()
+                      .computeIfPresent(broker, (_, room) -> room - (full.sizeBytes() - bytes)));
+        });
+  }
+
+  private CompletionStage<Void> ask(
+      int broker, Balancer.Disks disks, Map<PartitionName, Map<Integer, Long>> replicas) {
     return brokers
         .ask(home, broker, new DescribeLogDirsRequest().topics(null), DescribeLogDirsResponse.class)
         .thenAccept(
@@ -74,19 +114,29 @@ final class BrokerDisks {
                     ErrorCode.BROKER_NOT_AVAILABLE,
                     "Broker " + broker + " responded with " + error);
               }
-              response.results().forEach(directory -> add(broker, directory, disks));
+              response.results().forEach(directory -> add(broker, directory, disks, replicas));
             });
   }
 
-  private static void add(int broker, DescribeLogDirsResult directory, Balancer.Disks disks) {
+  /**
+   * @param replicas gets the size of each replica of a tiered partition
+   */
+  private void add(
+      int broker,
+      DescribeLogDirsResult directory,
+      Balancer.Disks disks,
+      Map<PartitionName, Map<Integer, Long>> replicas) {
     for (var topic : directory.topics()) {
+      boolean isTiered =
+          Tiering.isEnabled(image.get().configs(ConfigResource.ofTopic(topic.name())));
       for (var it : topic.partitions()) {
-        disks
-            .sizeBytes()
-            .merge(
-                new PartitionName(topic.name(), it.partitionIndex()),
-                it.partitionSize(),
-                Math::max);
+        var name = new PartitionName(topic.name(), it.partitionIndex());
+        disks.sizeBytes().merge(name, it.partitionSize(), Math::max);
+        if (isTiered) {
+          replicas
+              .computeIfAbsent(name, _ -> new HashMap<>())
+              .merge(broker, it.partitionSize(), Math::max);
+        }
       }
     }
     if (directory.usableBytes() >= 0 && !directory.isCordoned()) {

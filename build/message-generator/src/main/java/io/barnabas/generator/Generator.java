@@ -65,6 +65,8 @@ public final class Generator {
             SchemaReader.read(folder.resolve("PointResponse.json")),
             SchemaReader.read(folder.resolve("ShutdownRequest.json")),
             SchemaReader.read(folder.resolve("ShutdownResponse.json")),
+            SchemaReader.read(folder.resolve("ReplicaSeedRequest.json")),
+            SchemaReader.read(folder.resolve("ReplicaSeedResponse.json")),
             SchemaReader.read(folder.resolve("RewindRequest.json"))));
     writeAll(
         "schedule",

@@ -7,7 +7,7 @@ package io.barnabas.replication;
  */
 final class CatchUp {
   /** A smaller response shows that the follower is near its leader's end. */
-  private static final int FAR_BEHIND_BYTES = 256 << 10;
+  static final int FAR_BEHIND_BYTES = 256 << 10;
 
   /** A follower gives way to producers only while it copies this much faster than they write. */
   private static final double MIN_PACE = 1.25;
@@ -18,9 +18,19 @@ final class CatchUp {
   private long firstOffset;
   private long firstHighWatermark;
 
+  private boolean hasResponse;
+
+  /**
+   * @param mayBeFarBehind what to assume until the first response
+   */
+  CatchUp(boolean mayBeFarBehind) {
+    isFarBehind = mayBeFarBehind;
+  }
+
   /** Notes a response, after its batches were appended. */
   void onResponse(int bytes, long endOffset, long leadersHighWatermark) {
-    if (!isFarBehind) {
+    if (!isFarBehind || !hasResponse) {
+      hasResponse = true;
       firstOffset = endOffset;
       firstHighWatermark = leadersHighWatermark;
     }

@@ -20,7 +20,6 @@ import io.barnabas.record.RecordBatches;
 import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
 import java.nio.ByteBuffer;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +38,6 @@ public final class PartitionFollower implements Role {
   private static final long MOVE_NO_ROOM_MS = 10_000;
   private static final Backoff BACKOFF = new Backoff(10, 100);
   private static final Backoff RECHECK = new Backoff(10, 1_000);
-  private static final long SEED_RETRY_MS = 1_000;
 
   private final Replica replica;
   private final ReplicaWorld world;
@@ -48,7 +46,8 @@ public final class PartitionFollower implements Role {
   private final LeaderEpoch leaderEpoch;
   private final TicketWaits tickets = new TicketWaits();
   private final DataWaiters consumers = new DataWaiters();
-  private final CatchUp catchUp = new CatchUp();
+  private final CatchUp catchUp;
+  private final FollowerSeeding seeding;
   private int setbacks;
   private long notBeforeNs;
   private int rechecks;
@@ -57,7 +56,8 @@ public final class PartitionFollower implements Role {
   private boolean isConfirmed;
   private boolean isAskingAgain;
   private boolean asked;
-  private boolean isSeeding;
+
+  private boolean hasCopied;
   private boolean ended;
 
   PartitionFollower(Replica replica, ReplicaWorld world, Assignment assignment) {
@@ -66,6 +66,8 @@ public final class PartitionFollower implements Role {
     this.assignment = assignment;
     this.key = new FetchKey(log().identity().topicId(), "", log().topicPartition().partition());
     this.leaderEpoch = new LeaderEpoch(assignment.leaderEpoch());
+    this.seeding = new FollowerSeeding(replica, this);
+    this.catchUp = new CatchUp(!isInSync());
     this.notBeforeNs = world.shard().clock().monotonicNs();
     if (assignment.leader() != Assignment.NO_LEADER) {
       world.fetches().begin(this);
@@ -124,7 +126,7 @@ public final class PartitionFollower implements Role {
     long nowNs = world.shard().clock().monotonicNs();
     boolean mustWait =
         ended
-            || isSeeding
+            || seeding.isUnderWay()
             || replica.isHeldBack()
             || log.unavailable().isPresent()
             || log.writtenOffset() < log.logEndOffset()
@@ -184,7 +186,7 @@ public final class PartitionFollower implements Role {
     return replica.terms().isArriving() && !isInSync();
   }
 
-  private boolean isInSync() {
+  boolean isInSync() {
     return replica.terms().assignment().isr().contains(world.brokers().self());
   }
 
@@ -218,10 +220,34 @@ public final class PartitionFollower implements Role {
     if (answer.divergingEpoch().epoch() >= 0) {
       return cut(answer.divergingEpoch());
     }
-    CompletionStage<Void> copied = copy(batches);
+    if (seeding.maySkip() && endsBelow(batches, leadersHighWatermark)) {
+      seeding.skipUploaded();
+      return Stages.done();
+    }
+    CompletionStage<Void> copied = copy(hasCopied ? batches : firstPart(batches));
+    hasCopied |= batches.hasRemaining();
     catchUp.onResponse(batches.remaining(), log().logEndOffset(), leadersHighWatermark);
     new BackgroundCopy(log()).rebuild(isRebuilding() && isGaining());
     return copied.thenCompose(_ -> follow(answer));
+  }
+
+  /**
+   * A log's first write goes through the journal, ahead of producers, so a rebuild keeps it small.
+   */
+  private ByteBuffer firstPart(ByteBuffer batches) {
+    return isRebuilding()
+            && batches.remaining() >= CatchUp.FAR_BEHIND_BYTES
+            && endsBelow(batches, leadersHighWatermark)
+        ? batches.slice(0, RecordBatch.at(batches, 0).sizeBytes())
+        : batches;
+  }
+
+  private boolean endsBelow(ByteBuffer batches, long offset) {
+    long endOffset = log().logEndOffset();
+    for (RecordBatch batch : RecordBatches.whole(batches)) {
+      endOffset = batch.nextOffset();
+    }
+    return endOffset < offset;
   }
 
   /** An answer to what was asked before the last change of role says nothing of use. */
@@ -355,25 +381,17 @@ public final class PartitionFollower implements Role {
   public void beginFromRemote(long leadersLocalStart) {
     if (!isExpected()
         || leadersLocalStart <= log().logEndOffset()
-        || !(whole() instanceof RemoteLog tiered)) {
+        || !(whole() instanceof RemoteLog)) {
       pause();
-      return;
+    } else if (seeding.maySkip()) {
+      seeding.skipUploaded();
+    } else {
+      seeding.skipOffloaded(leadersLocalStart);
     }
-    isSeeding = true;
-    Stages.whenDone(
-        Stages.attempt(() -> tiered.findSeed(leadersLocalStart)).thenCompose(this::beginAt),
-        (_, _) -> {
-          isSeeding = false;
-          onChange();
-        });
   }
 
-  private CompletionStage<Void> beginAt(Optional<RemoteLog.Seed> seed) {
-    if (seed.isEmpty() || ended || replica.isHeldBack() || log().unavailable().isPresent()) {
-      pause(SEED_RETRY_MS);
-      return Stages.done();
-    }
-    return replica.beginAt(seed.get());
+  boolean hasEnded() {
+    return ended;
   }
 
   /** The leader has refused: most often one of the two brokers has yet to hear of an election. */
@@ -387,7 +405,7 @@ public final class PartitionFollower implements Role {
     pause(BACKOFF.nominalMs(++setbacks));
   }
 
-  private void pause(long durationMs) {
+  void pause(long durationMs) {
     notBeforeNs = world.shard().clock().monotonicNs() + durationMs * NS_PER_MS;
   }
 

@@ -7,6 +7,7 @@ import io.barnabas.log.PartitionLog;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /**
  * A replica's view of a log that may have segments in remote storage. This is a class rather than
@@ -26,6 +27,13 @@ public abstract class RemoteLog extends WholeLog {
     /** Creates the log's folder, with the producer snapshot of that offset. Blocking. */
     void write(Volume volume, LogIdentity log) throws IOException;
   }
+
+  /**
+   * A follower's leader.
+   *
+   * @param isFollowed false once the follower's role has ended
+   */
+  public record Leader(int brokerId, int epoch, BooleanSupplier isFollowed) {}
 
   protected RemoteLog(PartitionLog local) {
     super(local);
@@ -53,8 +61,17 @@ public abstract class RemoteLog extends WholeLog {
   public abstract boolean mayHaveCheckpoint();
 
   /**
-   * Finds the first seed at or after an offset, for a follower that got
-   * OFFSET_MOVED_TO_TIERED_STORAGE. Empty if there is none, or remote storage fails.
+   * Finds the first seed at or after the leader's local log start offset, for a follower that got
+   * OFFSET_MOVED_TO_TIERED_STORAGE. Empty if neither the bucket nor the leader provides a seed.
    */
-  public abstract CompletionStage<Optional<Seed>> findSeed(long offset);
+  public abstract CompletionStage<Optional<Seed>> findSeed(Leader leader, long leadersLocalStart);
+
+  /** Whether an empty follower skips the records that are in the bucket (KIP-1023). */
+  public abstract boolean skipsUploaded();
+
+  /**
+   * Has the leader upload its active segment, and finds the seed at the end of the bucket's
+   * records. Empty if the follower has to copy those records.
+   */
+  public abstract CompletionStage<Optional<Seed>> findLastSeed(Leader leader);
 }

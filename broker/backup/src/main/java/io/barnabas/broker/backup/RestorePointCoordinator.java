@@ -134,7 +134,7 @@ final class RestorePointCoordinator {
 
   private CompletionStage<Void> take(int broker, Request request) {
     boolean isSave = request.step() == Step.SAVE;
-    return RestorePointParticipant.within(
+    return Stages.within(
             home,
             isSave ? SAVE_TIMEOUT_MS : STEP_TIMEOUT_MS,
             brokers.apply(broker, request),

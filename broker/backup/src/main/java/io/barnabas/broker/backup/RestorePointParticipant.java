@@ -1,6 +1,7 @@
 package io.barnabas.broker.backup;
 
 import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.task.Stages.within;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
@@ -14,7 +15,6 @@ import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
@@ -106,14 +106,6 @@ final class RestorePointParticipant {
           }
         };
     return taken.exceptionally(recovery(it -> Response.refused(String.valueOf(it.getMessage()))));
-  }
-
-  static <T> CompletionStage<T> within(
-      Shard shard, long timeoutMs, CompletionStage<T> stage, T otherwise) {
-    CompletableFuture<T> result = new CompletableFuture<>();
-    Timers.Timer timer = shard.timers().schedule(timeoutMs, () -> result.complete(otherwise));
-    Stages.forward(stage.whenComplete((_, _) -> timer.cancel()), result);
-    return result;
   }
 
   private Response done() {

@@ -33,6 +33,7 @@ final class RestorePointProtocol {
   private static final int REWIND_TAG = 10_001;
   static final int POINT_TAG = 10_002;
   static final int SHUTDOWN_TAG = 10_003;
+  static final int SEED_TAG = 10_004;
   static final short VERSION = 0;
   private static final int MAX_TEXT_CHARS = 2_000;
 

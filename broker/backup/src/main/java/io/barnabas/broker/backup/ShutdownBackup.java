@@ -1,11 +1,11 @@
 package io.barnabas.broker.backup;
 
-import static io.barnabas.broker.backup.RestorePointParticipant.within;
 import static io.barnabas.broker.backup.RestorePointProtocol.SHUTDOWN_TAG;
 import static io.barnabas.broker.backup.RestorePointProtocol.VERSION;
 import static io.barnabas.broker.backup.RestorePointProtocol.field;
 import static io.barnabas.broker.backup.RestorePointProtocol.find;
 import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.task.Stages.within;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.broker.cluster.ImageWait;

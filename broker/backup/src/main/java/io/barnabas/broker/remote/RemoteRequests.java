@@ -3,6 +3,7 @@ package io.barnabas.broker.remote;
 import io.barnabas.broker.backup.Backup;
 import io.barnabas.broker.backup.PointRequests;
 import io.barnabas.broker.backup.RefillRewinds;
+import io.barnabas.broker.backup.SeedRequests;
 import io.barnabas.broker.handler.DescribeLogDirsHandler;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
@@ -20,7 +21,11 @@ import java.util.concurrent.CompletionStage;
 
 /** Serves the requests about the bucket, which travel in tagged fields of Kafka's APIs. */
 record RemoteRequests(
-    Backup backup, RefillRewinds rewinds, RemoteMetrics metrics, DescribeLogDirsHandler logDirs) {
+    Backup backup,
+    RefillRewinds rewinds,
+    SeedRequests seeds,
+    RemoteMetrics metrics,
+    DescribeLogDirsHandler logDirs) {
   List<RequestHook<?>> hooks() {
     return List.of(
         new RequestHook<>(ApiKey.WRITE_TXN_MARKERS, this::serveBroker),
@@ -36,7 +41,12 @@ record RemoteRequests(
     }
     Optional.of(call.request())
         .filter(it -> it.markers().isEmpty() && call.rights().allowOnCluster())
-        .flatMap(it -> backup.serve(call.shard(), it).or(() -> rewinds.serve(call.shard(), it)))
+        .flatMap(
+            it ->
+                backup
+                    .serve(call.shard(), it)
+                    .or(() -> rewinds.serve(call.shard(), it))
+                    .or(() -> seeds.serve(call.shard(), it)))
         .ifPresentOrElse(call::answer, () -> next.handle(call));
   }
 

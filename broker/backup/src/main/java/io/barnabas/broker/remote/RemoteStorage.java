@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.failedStage;
 
 import io.barnabas.broker.backup.Backup;
 import io.barnabas.broker.backup.RefillRewinds;
+import io.barnabas.broker.backup.SeedRequests;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.cluster.OtherBrokers;
@@ -33,6 +34,8 @@ import io.barnabas.metadata.image.Tiering;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.backup.ReplicaSeedRequest;
+import io.barnabas.protocol.backup.ReplicaSeedResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.backup.CatalogSeal;
 import io.barnabas.replication.backup.SavedLog;
@@ -46,6 +49,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +70,11 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   private final Map<Uuid, RemoteTerms> terms = new ConcurrentHashMap<>();
   private final SharedCopyLimit copies = new SharedCopyLimit();
   private final SharedCopyLimit fetches = new SharedCopyLimit();
+  private final LongAdder uploadedBytes = new LongAdder();
+
+  /** Has its own connections, because a restore point's requests take long. */
+  private final SeedRequests seeds;
+
   private final DiskPressure pressure;
   private final RemoteMetrics metrics;
 
@@ -92,6 +101,11 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
     this.partitions = member.partitions();
     backupConfig = config.backup();
     backup = new Backup(config, bucket.currentImage(), partitions);
+    seeds =
+        new SeedRequests(
+            published,
+            partitions,
+            new OtherBrokers(config, partitions.shards(), toBrokers, published));
     pressure = new DiskPressure(config, member);
     metrics = new RemoteMetrics(bucket, partitions, backup, pressure, this::on);
     configure(config);
@@ -130,7 +144,7 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
     var attached = new RefillRewinds(bucket.currentImage(), broker, others);
     rewinds = attached;
     return new RemoteRequests(
-            backup, attached, metrics, new DescribeLogDirsHandler(broker.logDirs()))
+            backup, attached, seeds, metrics, new DescribeLogDirsHandler(broker.logDirs()))
         .hooks();
   }
 
@@ -156,6 +170,7 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
     if (others != null) {
       others.onImage(before, after);
     }
+    seeds.others().onImage(before, after);
   }
 
   private void configure(BrokerConfig current) {
@@ -168,7 +183,8 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
             config.fetchMaxWaitMs(),
             config.listOffsetsTimeoutMs(),
             copies,
-            fetches);
+            fetches,
+            config.followersSkipUploaded());
   }
 
   /** Ignores a topic that is tiered by Apache Kafka. */
@@ -233,6 +249,7 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
     if (others != null) {
       others.close();
     }
+    seeds.others().close();
     bucket.close();
   }
 
@@ -305,6 +322,20 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   @Override
   public void count(TopicPartition partition, RemoteShard.Event event, long amount) {
     metrics.count(partition.topic(), event, amount);
+    if (event == RemoteShard.Event.COPY_BYTES) {
+      uploadedBytes.add(amount);
+    }
+  }
+
+  @Override
+  public long uploadedBytes() {
+    return uploadedBytes.sum();
+  }
+
+  @Override
+  public CompletionStage<ReplicaSeedResponse> askForSeed(
+      Shard asker, int leader, ReplicaSeedRequest request) {
+    return seeds.ask(asker, leader, request);
   }
 
   @Override

@@ -410,6 +410,10 @@ class ReplicatedBackupTest {
     ReplicatedTopic topic = withGrace(0);
     for (int node = 1; node <= 3; node++) {
       topic.stop(node);
+      topic
+          .cluster
+          .world()
+          .runFor(ReplicatedTopic.SECOND_NS / 10); // the new leader learns of its election
       topic.produce(1);
       topic.start(node);
       topic.pass(2);

@@ -8,6 +8,7 @@ import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.backup.PointRequest;
 import io.barnabas.protocol.backup.PointResponse;
 import io.barnabas.protocol.message.CreateTopicsRequest;
@@ -259,7 +260,13 @@ class ShutdownBackupTest {
     topic.cluster.await(
         () -> {
           if (points().size() < before + 2) {
-            topic.produce(1);
+            ErrorCode error = topic.tryProduce();
+            if (error == ErrorCode.NONE) {
+              topic.acknowledged.add("value-%04d".formatted(topic.acknowledged.size()));
+            } else {
+              // The hand-over follows the last point, which may complete during this write.
+              assertThat(points()).as("points at %s", error).hasSize(before + 2);
+            }
           }
           return points().size() == before + 2;
         });

@@ -82,10 +82,18 @@ final class TieredTopic {
 
   /** Sets topic configs, each given as name=value. */
   void set(String... settings) {
+    alter((byte) 2, "t", settings);
+  }
+
+  void setForCluster(String... settings) {
+    alter((byte) 4, "", settings);
+  }
+
+  private void alter(byte type, String name, String... settings) {
     var resource =
         new IncrementalAlterConfigsRequest.AlterConfigsResource()
-            .resourceType((byte) 2)
-            .resourceName("t")
+            .resourceType(type)
+            .resourceName(name)
             .configs(
                 Stream.of(settings)
                     .map(it -> it.split("=", 2))

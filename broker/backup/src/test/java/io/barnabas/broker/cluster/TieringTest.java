@@ -12,7 +12,6 @@ import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -55,29 +54,6 @@ class TieringTest {
     long before = tiered.bucket.requests();
     topic.pass(30);
     assertThat(tiered.bucket.requests()).isEqualTo(before);
-  }
-
-  @Test
-  void aNewReplicaCopiesOnlyTheLocalPartAndKnowsOldProducers() {
-    start(0);
-    ByteBuffer batch =
-        new RecordBatchBuilder()
-            .producer(7, (short) 0, 0)
-            .add(tiered.cluster.world().wallMs(), null, StandardCharsets.UTF_8.encode("first"))
-            .build();
-    new Topics(tiered.leader()).produce("t", 0, batch.duplicate());
-    topic.acknowledged.add("first");
-    tiered.fill(30).set("local.retention.bytes=-1");
-    topic.kill(3);
-    tiered.cluster.wipe(3);
-    topic.start(3);
-    topic.assertHealed();
-    assertThat(tiered.localStart(3)).isEqualTo(tiered.localStart(1)).isPositive();
-    topic.kill(1, 2);
-    topic.pass(2);
-    var repeated = new Topics(tiered.leader()).produce("t", 0, batch);
-    assertThat(List.of(repeated.baseOffset(), repeated.logStartOffset())).containsOnly(0L);
-    tiered.assertStartsAt(0);
   }
 
   @Test

@@ -79,7 +79,8 @@ class RebuildOnCappedDiskTest {
     assertThat(isInSync("cold") && isInSync("hot")).isTrue();
     // One response to the rebuilding followers takes the device 600 ms.
     assertThat(latenciesMs).hasSizeGreaterThan(5);
-    assertThat(latenciesMs.subList(2, latenciesMs.size())).allMatch(it -> it < 450);
+    // The scheduler learns of the cap from the first slow commit.
+    assertThat(latenciesMs).filteredOn(it -> it >= 450).hasSizeLessThanOrEqualTo(1);
   }
 
   private Topics rebuildSlowly(int batches) {

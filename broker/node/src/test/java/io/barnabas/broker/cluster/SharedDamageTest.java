@@ -149,7 +149,8 @@ class SharedDamageTest {
     large.stop(2);
     large.start(2);
     large.assertHealed();
-    large.disk(2).setCapacity(large.disk(2).usedBytes() + 50_000_000 + 6_000_000);
+    // Less than the log's 10 MB. The reserve file takes 5 MB of it once the disk has a capacity.
+    large.disk(2).setCapacity(large.disk(2).usedBytes() + 50_000_000 + 8_000_000);
     large.pass(2);
     large.damage(2, FIRST_SEGMENT, "flip 700000");
     large.pass(30);

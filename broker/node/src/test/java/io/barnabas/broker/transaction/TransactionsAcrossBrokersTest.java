@@ -280,7 +280,11 @@ class TransactionsAcrossBrokersTest {
             new OffsetFetchRequest()
                 .groups(
                     List.of(new OffsetFetchRequestGroup().groupId(group).topics(List.of(topic)))));
-    return answer.groups().getFirst().topics().getFirst().partitions().getFirst().committedOffset();
+    var topics = answer.groups().getFirst().topics();
+    if (topics.isEmpty()) {
+      return Long.MIN_VALUE; // the coordinator is still loading
+    }
+    return topics.getFirst().partitions().getFirst().committedOffset();
   }
 
   @Test

@@ -11,7 +11,7 @@ import java.util.SequencedSet;
  * another retry.
  */
 final class EmptyCommits {
-  private static final int MAX_PRODUCERS = 1_000;
+  private static final int MAX_PRODUCERS = 10_000;
 
   private final SequencedSet<ProducerIdentity> refused = new LinkedHashSet<>();
 

@@ -19,6 +19,7 @@ public final class TransactionCoordinator implements StateMachine {
   private final Initializations initializations;
   private final Participation participation;
   private final TransactionEnds ends;
+  private final TransactionEnds confirmedEnds;
   private final Expirations expirations;
   private final TransactionReports reports;
 
@@ -38,8 +39,8 @@ public final class TransactionCoordinator implements StateMachine {
     this.registrations = new Registrations(context.undoLog(), context.heap());
     this.completions = new Completions(context, registrations, markers, coordinatorEpoch);
     this.participation = new Participation(context, registrations, completions);
-    this.ends =
-        new TransactionEnds(context, registrations, completions, spareIds, new EmptyCommits());
+    this.ends = new TransactionEnds(context, registrations, completions, spareIds, _ -> true);
+    this.confirmedEnds = ends.confirmingEmptyCommits();
     this.initializations =
         new Initializations(
             context, registrations, completions, ends, spareIds, config.maxTimeoutMs());
@@ -77,6 +78,12 @@ public final class TransactionCoordinator implements StateMachine {
   /** See {@link TransactionEnds#end}. */
   public Decision<ProducerIdentity> end(EndRequest request) {
     return ends.end(request);
+  }
+
+  /** As {@link #end}, but the commit of an empty transaction has to be repeated. */
+  @Internal
+  public Decision<ProducerIdentity> endAfterRecords(EndRequest request) {
+    return confirmedEnds.end(request);
   }
 
   /**

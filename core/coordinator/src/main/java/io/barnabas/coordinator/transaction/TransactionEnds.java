@@ -10,6 +10,7 @@ import io.barnabas.coordinator.transaction.TransactionState.Ongoing;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Decides how transactions end. With clients of old, the producer keeps its epoch; one that asks
@@ -21,7 +22,11 @@ record TransactionEnds(
     Registrations registrations,
     Completions completions,
     SpareProducerIds spareIds,
-    EmptyCommits emptyCommits) {
+    Predicate<ProducerIdentity> mayCommitEmpty) {
+  TransactionEnds confirmingEmptyCommits() {
+    return new TransactionEnds(
+        context, registrations, completions, spareIds, new EmptyCommits()::isConfirmed);
+  }
 
   /**
    * Commits or aborts. The answer is the identity that the producer goes on with.
@@ -44,7 +49,7 @@ record TransactionEnds(
 
   private Decision<ProducerIdentity> endRaising(Registration current, EndRequest request) {
     return switch (current.state()) {
-      case Idle _, Ended _ when request.commit() && !emptyCommits.isConfirmed(current.producer()) ->
+      case Idle _, Ended _ when request.commit() && !mayCommitEmpty.test(current.producer()) ->
           throw new RefusedException(
               ErrorCode.CONCURRENT_TRANSACTIONS,
               "The commit of " + current.transactionalId() + " may have overtaken its records");

@@ -1,6 +1,7 @@
 package io.barnabas.environment.task;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Timers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -145,6 +146,17 @@ public final class Stages {
     CompletableFuture<Void> pause = new CompletableFuture<>();
     shard.timers().schedule(delayMs, () -> pause.complete(null));
     return pause;
+  }
+
+  /**
+   * Completes like the stage, or with {@code otherwise} after the timeout. Confined to the shard.
+   */
+  public static <T> CompletionStage<T> within(
+      Shard shard, long timeoutMs, CompletionStage<T> stage, T otherwise) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    Timers.Timer timer = shard.timers().schedule(timeoutMs, () -> result.complete(otherwise));
+    forward(stage.whenComplete((value, failure) -> timer.cancel()), result);
+    return result;
   }
 
   /** Completes only when all stages have completed, even if one fails earlier. */

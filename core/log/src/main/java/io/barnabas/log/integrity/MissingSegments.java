@@ -64,17 +64,21 @@ public final class MissingSegments {
       return Optional.empty();
     }
     long startOffset = Math.max(start.logStartOffset(), epochs.entries().getFirst().startOffset());
-    Optional<String> finding =
+    Optional<Long> missing =
         firstMissing(names, startOffset)
             .filter(
                 offset ->
                     offset == startOffset
                         || start.cleanShutdown()
-                        || offset < start.recoveryPoint())
-            .map(offset -> folder + FINDING_START + offset + FINDING_END);
-    if (finding.isPresent()) {
-      volume.replace(marker, StandardCharsets.UTF_8.encode(finding.get()));
-    }
+                        || offset < start.recoveryPoint());
+    return missing.isEmpty() ? Optional.empty() : Optional.of(note(volume, folder, missing.get()));
+  }
+
+  /** Writes the marker file for a missing segment, and returns its text. */
+  @Internal
+  public static String note(Volume volume, Path folder, long offset) throws IOException {
+    String finding = folder + FINDING_START + offset + FINDING_END;
+    volume.replace(folder.resolve(FILE_NAME), StandardCharsets.UTF_8.encode(finding));
     return finding;
   }
 

@@ -66,7 +66,10 @@ public final class BypassWriter implements LogWriter {
   }
 
   boolean takes(WriteStep.Group group) {
-    boolean isFlood = group.position() > 0 && detourBytes + group.sizeBytes() > MAX_DETOUR_BYTES;
+    boolean isFlood =
+        group.position() > 0
+            && (detourBytes + group.sizeBytes() > MAX_DETOUR_BYTES
+                || flusher.state().isRebuilding());
     return choice.bypasses(group) && (isFlood || flusher.isDurableBefore(group.segment()));
   }
 

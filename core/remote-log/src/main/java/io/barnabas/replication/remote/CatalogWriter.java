@@ -32,6 +32,7 @@ final class CatalogWriter {
   private final RemoteTask task;
   private final LogBackup backup;
   private final ObjectRepair repair;
+  private final SeedSource seedSource;
 
   /**
    * Bounds the first comparison with the catalog, which cannot hold records appended since the
@@ -58,6 +59,7 @@ final class CatalogWriter {
     comparableEnd = local.logEndOffset();
     backup = new LogBackup(log, task);
     repair = new ObjectRepair(log, this);
+    seedSource = new SeedSource(log, this);
   }
 
   boolean isCurrent() {
@@ -66,6 +68,10 @@ final class CatalogWriter {
 
   LogBackup backup() {
     return backup;
+  }
+
+  SeedSource seedSource() {
+    return seedSource;
   }
 
   Optional<String> trouble() {
@@ -183,7 +189,8 @@ final class CatalogWriter {
   }
 
   /**
-   * Where uploads stop: after the sealed segments past the copy lag, or later if a backup needs it.
+   * Where uploads stop: after the sealed segments past the copy lag, or later for a backup or a new
+   * replica.
    */
   private CompletionStage<Long> uploadEnd(long due) {
     RemoteTerms.Limits lag = log.terms().copyLag();
@@ -200,7 +207,7 @@ final class CatalogWriter {
               return Math.max(
                   Math.min(eligible, sealed), due <= local.lastStableOffset() ? due : sealed);
             })
-        .thenApply(end -> Math.max(end, wanted));
+        .thenApply(end -> Math.max(end, Math.max(wanted, seedSource.tailEnd())));
   }
 
   private long uploadStart(Catalog catalog) {

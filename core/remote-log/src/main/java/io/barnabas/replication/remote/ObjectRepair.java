@@ -57,7 +57,7 @@ final class ObjectRepair {
         .map(
             it ->
                 it.cause
-                    + ", which exist only in the bucket: restore the object, or delete those records");
+                    + ", which exist only in the bucket: restore the object, or delete those records. If this leader was moved or rebuilt, first elect an older replica, which may have them");
   }
 
   CompletionStage<Void> run() {

@@ -6,6 +6,8 @@ import io.barnabas.environment.Volume;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LocalTier;
 import io.barnabas.log.LogIdentity;
+import io.barnabas.log.integrity.Corruption;
+import io.barnabas.log.integrity.MissingSegments;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -19,12 +21,18 @@ import org.slf4j.LoggerFactory;
  *
  * @param startOffset the log start offset, which may be ahead of the one in the bucket
  * @param sweptNumber the number up to which expired objects have been deleted
+ * @param skippedEnd where the local log began if it skipped records that its peers had, or else 0
  */
-public record RemoteCheckpoint(Catalog catalog, long startOffset, long sweptNumber) {
+public record RemoteCheckpoint(
+    Catalog catalog, long startOffset, long sweptNumber, long skippedEnd) {
   /** An empty checkpoint, which makes the replica read the catalog from the bucket. */
   static final RemoteCheckpoint UNKNOWN = new RemoteCheckpoint(Catalog.EMPTY, 0, 0);
 
   private static final Logger LOG = LoggerFactory.getLogger(RemoteCheckpoint.class);
+
+  public RemoteCheckpoint(Catalog catalog, long startOffset, long sweptNumber) {
+    this(catalog, startOffset, sweptNumber, 0);
+  }
 
   public static Optional<RemoteCheckpoint> read(Volume volume, Path folder) throws IOException {
     Path file = folder.resolve(LocalTier.CHECKPOINT_FILE);
@@ -35,7 +43,9 @@ public record RemoteCheckpoint(Catalog catalog, long startOffset, long sweptNumb
       ByteBuffer bytes = volume.readFully(file);
       Catalog catalog = Catalog.decode(file.toString(), bytes);
       ByteBuffer rest = Frame.read(file.toString(), bytes);
-      return Optional.of(new RemoteCheckpoint(catalog, rest.getLong(), rest.getLong()));
+      return Optional.of(
+          new RemoteCheckpoint(
+              catalog, rest.getLong(), rest.getLong(), rest.hasRemaining() ? rest.getLong() : 0));
     } catch (ObjectStoreException e) {
       LOG.warn("{}; reading the catalog from the bucket", e.getMessage());
       return Optional.of(UNKNOWN);
@@ -49,7 +59,14 @@ public record RemoteCheckpoint(Catalog catalog, long startOffset, long sweptNumb
     ByteBuffer content =
         Frame.join(
             catalog.encode(),
-            Frame.write(16, out -> out.putLong(startOffset).putLong(sweptNumber)));
+            Frame.write(
+                24,
+                out -> {
+                  out.putLong(startOffset).putLong(sweptNumber);
+                  if (skippedEnd > 0) {
+                    out.putLong(skippedEnd); // releases before 0.6.0 ignore this
+                  }
+                }));
     new ReserveFile(log.directory())
         .retryForLog(
             volume,
@@ -60,8 +77,24 @@ public record RemoteCheckpoint(Catalog catalog, long startOffset, long sweptNumb
     return this;
   }
 
-  static void delete(Volume volume, Path folder) throws IOException {
+  /**
+   * Ends tiering. Records that the replica has skipped then count as missing segments, which it
+   * fetches from its peers. Otherwise, as a leader, it would have the peers delete those records.
+   */
+  static Optional<Corruption> delete(Volume volume, Path folder, long localStart)
+      throws IOException {
+    RemoteCheckpoint last = read(volume, folder).orElse(UNKNOWN);
+    boolean lacksSkipped = last.startOffset < localStart && localStart <= last.skippedEnd;
+    if (lacksSkipped) {
+      MissingSegments.note(volume, folder, last.startOffset);
+    }
     volume.delete(folder.resolve(LocalTier.CHECKPOINT_FILE));
     volume.syncDirectory(folder);
+    String text =
+        "tiering was switched off, and this replica had never copied the offsets below "
+            + localStart;
+    return lacksSkipped
+        ? Optional.of(new Corruption.MissingStart(last.startOffset, text))
+        : Optional.empty();
   }
 }

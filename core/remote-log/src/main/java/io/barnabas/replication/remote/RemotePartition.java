@@ -174,7 +174,7 @@ public record RemotePartition(ObjectStore store, String prefix) {
             });
   }
 
-  private Catalog required(Catalog catalog) {
+  Catalog required(Catalog catalog) {
     if (catalog.number() == 0) {
       throw new ObjectStoreException(
           ObjectStoreException.Reason.MISSING, prefix + " has records, but its catalog is missing");

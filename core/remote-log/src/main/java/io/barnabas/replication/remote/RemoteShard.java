@@ -9,6 +9,8 @@ import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.protocol.backup.ReplicaSeedRequest;
+import io.barnabas.protocol.backup.ReplicaSeedResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.CopyLimit;
 import io.barnabas.replication.Permits;
@@ -38,6 +40,7 @@ public final class RemoteShard implements RemoteLogs {
   private final RemoteCache indexes;
   private final Tasks tasks;
   private final Permits rounds;
+  private final Permits seedSearches;
   private final RemoteMemory memory;
   private final Set<TieredLog> logs = new LinkedHashSet<>();
   private boolean isStarted;
@@ -81,6 +84,13 @@ public final class RemoteShard implements RemoteLogs {
     /** Implements {@link RemoteLogs#rewind}. Completes on the calling shard. */
     CompletionStage<Void> rewind(Shard asker, LogIdentity log, int leaderEpoch, long endOffset);
 
+    /** Sends a request to a partition's leader. Completes on the calling shard. */
+    CompletionStage<ReplicaSeedResponse> askForSeed(
+        Shard asker, int leader, ReplicaSeedRequest request);
+
+    /** The sum of {@link Event#COPY_BYTES} over all shards. */
+    long uploadedBytes();
+
     /** Called on the partition's shard. */
     void count(TopicPartition partition, Event event, long amount);
   }
@@ -91,7 +101,8 @@ public final class RemoteShard implements RemoteLogs {
       long fetchMaxWaitMs,
       long lookupTimeoutMs,
       CopyLimit copies,
-      CopyLimit fetches) {}
+      CopyLimit fetches,
+      boolean skipsUploaded) {}
 
   /** The events behind Kafka's remote storage metrics. */
   public enum Event {
@@ -114,6 +125,7 @@ public final class RemoteShard implements RemoteLogs {
     store = new ShardStore(host.bucket().store(), shard);
     tasks = new Tasks(shard);
     rounds = new Permits(shard, MAX_TASKS);
+    seedSearches = new Permits(shard, MAX_TASKS);
     LongSupplier maxWaitMs = () -> host.settings().fetchMaxWaitMs();
     blocks = new RemoteCache(shard, memory.blocks.newPart(), memory.rangeBytes, maxWaitMs);
     indexes = new RemoteCache(shard, memory.indexes.newPart(), memory.rangeBytes, maxWaitMs);
@@ -229,6 +241,11 @@ public final class RemoteShard implements RemoteLogs {
 
   Permits rounds() {
     return rounds;
+  }
+
+  /** Separate from {@link #rounds}, which slow uploads may hold for a long time. */
+  Permits seedSearches() {
+    return seedSearches;
   }
 
   /** Runs work that holds one object in memory, once the broker has room for it. */

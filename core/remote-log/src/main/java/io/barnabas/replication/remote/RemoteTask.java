@@ -67,6 +67,10 @@ final class RemoteTask {
     return Optional.ofNullable(writer).map(CatalogWriter::backup);
   }
 
+  Optional<SeedSource> seedSource() {
+    return Optional.ofNullable(writer).map(CatalogWriter::seedSource);
+  }
+
   void runNow() {
     rounds.runNow();
   }

@@ -4,7 +4,6 @@ import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.log.FileChange;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LocalTier;
 import io.barnabas.log.LogException;
@@ -114,6 +113,8 @@ public final class TieredLog extends RemoteLog {
       task = new RemoteTask(this, leaderEpoch, owner::beforeUpload);
       remote.logs().add(this);
       wake();
+    } else if (isTiered && !terms.isTiered()) {
+      wake();
     }
   }
 
@@ -145,7 +146,7 @@ public final class TieredLog extends RemoteLog {
 
   /** Why uploads, deletions or reads fail, for the operator. */
   public Optional<String> trouble() {
-    return Optional.ofNullable(task)
+    return task()
         .flatMap(RemoteTask::trouble)
         .or(() -> Optional.ofNullable(reader).flatMap(RemoteReader::trouble));
   }
@@ -304,7 +305,7 @@ public final class TieredLog extends RemoteLog {
   }
 
   Optional<LogBackup> backup() {
-    return Optional.ofNullable(task).flatMap(RemoteTask::backup);
+    return task().flatMap(RemoteTask::backup);
   }
 
   CompletionStage<Void> afterCut() {
@@ -312,23 +313,27 @@ public final class TieredLog extends RemoteLog {
   }
 
   @Override
-  public CompletionStage<Optional<Seed>> findSeed(long offset) {
-    RemoteTask current = task;
-    if (current == null || !terms.isTiered()) {
-      return CompletableFuture.completedStage(Optional.empty());
-    }
-    count(RemoteShard.Event.BUILD_AUX_STATE_REQUESTS, 1);
-    return remote
-        .rounds()
-        .run(() -> objects().latest().thenCompose(it -> RemoteSeed.find(objects(), it, offset)))
-        .thenApply(found -> found.map(Seed.class::cast))
-        .exceptionally(
-            recovery(
-                failure -> {
-                  count(RemoteShard.Event.BUILD_AUX_STATE_ERRORS, 1);
-                  current.note(failure);
-                  return Optional.empty();
-                }));
+  public CompletionStage<Optional<Seed>> findSeed(Leader leader, long leadersLocalStart) {
+    return new SeedSearch(this, leader).first(leadersLocalStart);
+  }
+
+  @Override
+  public boolean skipsUploaded() {
+    return terms.offloads() && remote.host().settings().skipsUploaded();
+  }
+
+  @Override
+  public CompletionStage<Optional<Seed>> findLastSeed(Leader leader) {
+    return new SeedSearch(this, leader).last();
+  }
+
+  /** Empty unless the replica leads a topic that uses the bucket. */
+  public Optional<SeedSource> seedSource() {
+    return task().flatMap(RemoteTask::seedSource);
+  }
+
+  Optional<RemoteTask> task() {
+    return Optional.ofNullable(task);
   }
 
   /**
@@ -352,7 +357,8 @@ public final class TieredLog extends RemoteLog {
               return new RemoteCheckpoint(
                       catalog == null ? old.catalog() : catalog,
                       Math.max(leastStart, old.startOffset()),
-                      Math.max(swept, old.sweptNumber()))
+                      Math.max(swept, old.sweptNumber()),
+                      old.skippedEnd())
                   .write(volume, identity);
             })
         .exceptionally(
@@ -386,10 +392,12 @@ public final class TieredLog extends RemoteLog {
       return Stages.done();
     }
     Path folder = local().identity().folder();
+    long localStart = local().logStartOffset();
     return tier()
-        .inFolder(FileChange.work(volume -> RemoteCheckpoint.delete(volume, folder)))
-        .thenRun(
-            () -> {
+        .inFolder(volume -> RemoteCheckpoint.delete(volume, folder, localStart))
+        .thenAccept(
+            skipped -> {
+              skipped.ifPresent(it -> owner.onCorruption(local(), it));
               hasCheckpoint = false;
               isTiered = terms.isTiered();
               onStartChanged();

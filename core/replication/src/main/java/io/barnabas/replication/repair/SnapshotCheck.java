@@ -37,7 +37,7 @@ final class SnapshotCheck {
   private final FolderFlag overdue;
 
   private State state;
-  private boolean hasBegun;
+
   private @Nullable CompletableFuture<Void> attempt;
 
   /** Where the log ended when the replica was elected; null while it follows. */
@@ -69,9 +69,9 @@ final class SnapshotCheck {
             });
   }
 
-  /** Leaves a check that has begun to the next run. Called before the log is closed cleanly. */
+  /** Leaves an unfinished check to the next run. Called before the log is closed cleanly. */
   CompletionStage<?> postpone() {
-    if (state == State.DUE && hasBegun) {
+    if (state == State.DUE) {
       overdue.set(true);
       return overdue.saved();
     }
@@ -102,7 +102,7 @@ final class SnapshotCheck {
   /** Called when the log is open, and nothing else keeps it from its role. */
   void startIfDue() {
     if (state != State.DONE && life.isElected() && elected == null) {
-      hasBegun = true;
+
       elected = life.ownEnd();
       attempt = null;
       Task limit =

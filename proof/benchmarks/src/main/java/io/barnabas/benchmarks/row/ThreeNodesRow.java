@@ -24,10 +24,13 @@ import org.apache.kafka.clients.admin.NewTopic;
  * Measures Kafka's clients against three replicas, with each node on its own stand-in for a cloud
  * volume. The phases of a row share one cluster, so that it warms up only once.
  *
- * @param kind its slowdown divides the everyday rate, and leaves the volumes as they are
+ * @param kind its slowdown divides the everyday rate and multiplies {@code linger.ms}, so requests
+ *     keep their size
  */
 record ThreeNodesRow(String name, List<Phase> phases, CloudVolume.Kind kind) implements Row {
   private static final int RECORDS_PER_SECOND = 6_000;
+  private static final int DEFAULT_LINGER_MS = 5;
+  private static final int WARM_UP_RATE = 2_000;
   private static final int PARTITIONS = 48;
   private static final int VOLUME_GIGABYTES = 12;
   private static final int WARM_UPS = 5;
@@ -57,7 +60,7 @@ record ThreeNodesRow(String name, List<Phase> phases, CloudVolume.Kind kind) imp
     return List.of(
         new ThreeNodesRow("three-nodes-plain", List.of(Phase.PLAIN), kind),
         new ThreeNodesRow("three-nodes-highest", List.of(Phase.HIGHEST), kind),
-        new ThreeNodesRow("three-nodes-rolling", List.of(Phase.PLAIN, Phase.ROLLING), kind));
+        new ThreeNodesRow("three-nodes-rolling", List.of(Phase.ROLLING), kind));
   }
 
   @Override
@@ -81,7 +84,10 @@ record ThreeNodesRow(String name, List<Phase> phases, CloudVolume.Kind kind) imp
       ReplicatedTopic.awaitInSync(cluster);
       Endpoint endpoint =
           encrypts ? Endpoint.encrypted(cluster.node(0)) : Endpoint.of(cluster.node(0));
-      try (var clients = new SteadyClients(endpoint, name, volumes.size(), traffic(perSecond()))) {
+      warmUp(session, cluster, endpoint);
+      try (var clients =
+          new SteadyClients(
+              endpoint, name, volumes.size(), traffic(perSecond(), kind.slowdown()))) {
         clients.prime();
         for (Phase phase : phases) {
           for (CloudVolume volume : volumes) {
@@ -107,17 +113,29 @@ record ThreeNodesRow(String name, List<Phase> phases, CloudVolume.Kind kind) imp
     return RECORDS_PER_SECOND / kind.slowdown();
   }
 
-  private static Traffic traffic(int perSecond) {
-    return new Traffic(perSecond, PARTITIONS, 2, 1, Map.of());
+  private static Traffic traffic(int perSecond, int slowdown) {
+    return new Traffic(
+        perSecond, PARTITIONS, 2, 1, Map.of("linger.ms", "" + DEFAULT_LINGER_MS * slowdown));
+  }
+
+  /** At a slowed rate, the JIT compilers would go idle long before the request path is compiled. */
+  private void warmUp(Session session, ThreeNodes cluster, Endpoint endpoint) throws IOException {
+    try (var clients =
+        new SteadyClients(endpoint, "warm-up", ThreeNodes.IDS.size(), traffic(WARM_UP_RATE, 1))) {
+      clients.prime();
+      meter(session.warmingUpLonger(WARM_UPS), cluster)
+          .warmUp(() -> clients.run(session.windows().warmUp(), WARM_UP_RATE));
+    }
+  }
+
+  private SteadyMeter meter(Session session, ThreeNodes cluster) {
+    return new SteadyMeter(session, name, ThreeNodes.IDS.stream().map(cluster::node).toList());
   }
 
   private void measureSteady(
       Session session, ThreeNodes cluster, SteadyClients clients, String metrics)
       throws IOException {
-    List<BrokerProcess> nodes = ThreeNodes.IDS.stream().map(cluster::node).toList();
-    SteadyMeter.Window window =
-        new SteadyMeter(session.warmingUpLonger(WARM_UPS), name, nodes)
-            .measure(clients, perSecond());
+    SteadyMeter.Window window = meter(session, cluster).measure(clients, perSecond());
     session.record(Metric.THREE_RATE, perSecond());
     session.record(Metric.valueOf(metrics + "_CPU"), window.cpuPercent());
     session.record(
@@ -131,7 +149,7 @@ record ThreeNodesRow(String name, List<Phase> phases, CloudVolume.Kind kind) imp
     int perSecond = LOW_CAPS.megabytesPerSecond() * 1_000_000 / LARGE.meanBytes();
     var topic = new NewTopic("highest", PARTITIONS, (short) ThreeNodes.IDS.size());
     try (var clients =
-        new SteadyClients(endpoint, topic, traffic(perSecond), new JsonRecords(LARGE))) {
+        new SteadyClients(endpoint, topic, traffic(perSecond, 1), new JsonRecords(LARGE))) {
       clients.prime();
       clients.run(session.windows().measured(), perSecond);
       double share = clients.run(session.windows().measured(), perSecond).rateShare();

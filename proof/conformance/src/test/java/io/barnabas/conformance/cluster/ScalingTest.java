@@ -16,11 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -133,6 +135,62 @@ class ScalingTest {
             BrokerProcess.start(node(1).with("zookeeper.connect", ensemble.address()))) {
       scale(first, node(2).with("zookeeper.connect", ensemble.address()));
     }
+  }
+
+  @Test
+  void tieredPartitionsJoinAndDrainThroughTheBucket() throws Exception {
+    Files.createDirectories(folder.resolve("bucket"));
+    try (BrokerProcess first = BrokerProcess.start(tiered(founder()))) {
+      first.awaitReady();
+      String servers = first.broker().bootstrapServers();
+      try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers))) {
+        admin
+            .createTopics(
+                List.of(
+                    new NewTopic(TransactionalLoad.TOPIC, 3, (short) 1)
+                        .configs(Map.of("remote.storage.enable", "true"))))
+            .all()
+            .get();
+        try (var load = new TransactionalLoad(servers)) {
+          load.awaitCommits(20);
+          try (BrokerProcess _ = BrokerProcess.start(tiered(inQuorum(2, "127.0.0.1")))) {
+            Eventually.holds(
+                () -> highestLocalStart(admin) >= 40, () -> "no partition skipped its records");
+            long joinedAt = highestLocalStart(admin);
+            load.awaitCommits(20);
+            assertThat(cluster(first, 0, "drain --broker 2")).contains("Broker 2 is empty");
+            assertThat(highestLocalStart(admin)).isGreaterThan(joinedAt);
+          }
+          load.awaitCommits(3);
+          load.assertExactlyOnce();
+        }
+      }
+    }
+  }
+
+  /** A log that fits into one fetch would simply be copied. */
+  private BrokerSettings tiered(BrokerSettings node) {
+    return node.forGroups()
+        .with("remote.storage.url", folder.resolve("bucket").toUri().toString())
+        .with("transaction.state.log.num.partitions", "1")
+        .with("replica.fetch.max.bytes", "20000");
+  }
+
+  private static long highestLocalStart(Admin admin) {
+    var wanted =
+        TransactionalLoad.PARTITIONS.stream()
+            .collect(Collectors.toMap(it -> it, _ -> OffsetSpec.earliestLocal()));
+    return admin
+        .listOffsets(wanted)
+        .all()
+        .toCompletionStage()
+        .toCompletableFuture()
+        .join()
+        .values()
+        .stream()
+        .mapToLong(it -> it.offset())
+        .max()
+        .orElseThrow();
   }
 
   private static void scale(BrokerProcess first, BrokerSettings next) throws Exception {

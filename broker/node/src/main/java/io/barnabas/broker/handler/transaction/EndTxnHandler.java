@@ -37,7 +37,8 @@ public final class EndTxnHandler implements ApiHandler<EndTxnRequest> {
 
     call.answer(
         coordinators
-            .askFor(call, TRANSACTIONAL_ID, request.transactionalId(), it -> it.end(end))
+            .askFor(
+                call, TRANSACTIONAL_ID, request.transactionalId(), it -> it.endAfterRecords(end))
             .thenApply(
                 next -> new EndTxnResponse().producerId(next.id()).producerEpoch(next.epoch()))
             .exceptionally(Failure.told(why -> refusal(why, call.version()))));

@@ -1,0 +1,90 @@
+package io.barnabas.broker.backup;
+
+import static io.barnabas.broker.backup.RestorePointProtocol.SEED_TAG;
+import static io.barnabas.broker.backup.RestorePointProtocol.field;
+import static io.barnabas.broker.backup.RestorePointProtocol.find;
+import static io.barnabas.environment.task.Stages.recovery;
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.broker.partition.Partitions;
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.Shard;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.backup.ReplicaSeedRequest;
+import io.barnabas.protocol.backup.ReplicaSeedResponse;
+import io.barnabas.protocol.message.WriteTxnMarkersRequest;
+import io.barnabas.protocol.message.WriteTxnMarkersResponse;
+import io.barnabas.replication.PartitionLeader;
+import io.barnabas.replication.remote.SeedSource;
+import io.barnabas.replication.remote.TieredLog;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * Carries a follower's request for a seed to the leader's {@link SeedSource}. Any shard may call.
+ */
+@Internal
+public record SeedRequests(
+    Supplier<ClusterImage> image, Partitions partitions, OtherBrokers others) {
+  private static final short VERSION = 0;
+
+  public CompletionStage<ReplicaSeedResponse> ask(
+      Shard asker, int leader, ReplicaSeedRequest request) {
+    var carrier = new WriteTxnMarkersRequest().unknownTaggedFields(field(SEED_TAG, request));
+    return others
+        .ask(asker, leader, carrier, WriteTxnMarkersResponse.class)
+        .thenApply(
+            response ->
+                find(
+                        response.unknownTaggedFields(),
+                        SEED_TAG,
+                        it -> ReplicaSeedResponse.read(it, VERSION))
+                    .orElseGet(() -> refusal("the leader runs a release before 0.6.0")));
+  }
+
+  /** Returns empty for any other request. */
+  public Optional<CompletionStage<WriteTxnMarkersResponse>> serve(
+      Shard asker, WriteTxnMarkersRequest carrier) {
+    return find(carrier.unknownTaggedFields(), SEED_TAG, it -> ReplicaSeedRequest.read(it, VERSION))
+        .map(
+            request ->
+                askLeader(asker, request)
+                    .exceptionally(
+                        recovery(failure -> refusal(String.valueOf(failure.getMessage()))))
+                    .thenApply(
+                        it ->
+                            new WriteTxnMarkersResponse()
+                                .unknownTaggedFields(field(SEED_TAG, it))));
+  }
+
+  private CompletionStage<ReplicaSeedResponse> askLeader(Shard asker, ReplicaSeedRequest request) {
+    TopicImage topic = image.get().topics().find(request.topicId());
+    if (topic == null) {
+      return completedStage(refusal("the leader does not know the topic"));
+    }
+    return partitions.ask(
+        asker,
+        new TopicPartition(topic.name(), request.partition()),
+        leader -> leader.inEpoch(request.leaderEpoch()).thenCompose(it -> seedOf(it, request)));
+  }
+
+  private static CompletionStage<ReplicaSeedResponse> seedOf(
+      PartitionLeader leader, ReplicaSeedRequest request) {
+    Optional<SeedSource> source =
+        leader.whole() instanceof TieredLog log
+                && log.local().identity().topicId().equals(request.topicId())
+            ? log.seedSource()
+            : Optional.empty();
+    return source
+        .map(it -> it.serve(request))
+        .orElseGet(() -> completedStage(refusal("the leader's log is not tiered")));
+  }
+
+  private static ReplicaSeedResponse refusal(String why) {
+    return new ReplicaSeedResponse().refusal(why);
+  }
+}

@@ -1,0 +1,212 @@
+package io.barnabas.broker.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.simulated.Topics;
+import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
+import io.barnabas.record.RecordBatchBuilder;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Broker 3 gets a new disk. The log has 32 records in small segments. */
+@Tag("slow")
+class NewTieredReplicaTest {
+  private static final String KEEPS_ALL = "log.local.retention.bytes=-2";
+
+  private TieredTopic tiered;
+  private ReplicatedTopic topic;
+  private ByteBuffer firstBatch;
+
+  private void start(String... settings) {
+    tiered = new TieredTopic(settings).fill(0);
+    topic = tiered.topic;
+    firstBatch =
+        new RecordBatchBuilder()
+            .producer(7, (short) 0, 0)
+            .add(tiered.cluster.world().wallMs(), null, UTF_8.encode("first"))
+            .build();
+    new Topics(tiered.leader()).produce("t", 0, firstBatch.duplicate());
+    topic.acknowledged.add("first");
+    tiered.fill(31).set("local.retention.bytes=-1");
+  }
+
+  private void replaceDisk(int node) {
+    topic.kill(node);
+    tiered.cluster.wipe(node);
+    topic.start(node);
+    for (int second = 0; second < 60 && !topic.partition().isr().contains(node); second++) {
+      topic.pass(1);
+    }
+    assertThat(topic.partition().isr()).contains(node);
+  }
+
+  private void assertLeadsAloneAndKnowsTheProducer(int startOffset) {
+    tiered.bucket.calm();
+    topic.produce(1);
+    topic.kill(1, 2);
+    topic.pass(5);
+    assertThat(new Topics(tiered.leader()).produce("t", 0, firstBatch).baseOffset()).isZero();
+    tiered.assertStartsAt(startOffset);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {KEEPS_ALL, "log.local.retention.bytes=2000", "log.remote.copy.lag.ms=-1"})
+  void theReplicaStartsAfterTheUploadedActiveSegment(String setting) {
+    start(setting);
+    replaceDisk(3);
+    assertThat(tiered.localStart(3)).isEqualTo(32);
+    assertLeadsAloneAndKnowsTheProducer(0);
+  }
+
+  @Test
+  void theSettingTurnsThatOff() {
+    start("follower.fetch.last.tiered.offset.enable=false");
+    replaceDisk(3);
+    assertThat(tiered.localStart(3)).isEqualTo(tiered.localStart(1)).isPositive();
+    assertThat(tiered.offset(-5)).isLessThan(31);
+    assertLeadsAloneAndKnowsTheProducer(0);
+  }
+
+  @Test
+  void deletedRecordsStayDeleted() {
+    start(KEEPS_ALL);
+    tiered.deleteRecords(7);
+    replaceDisk(3);
+    assertThat(tiered.localStart(3)).isEqualTo(32);
+    assertLeadsAloneAndKnowsTheProducer(7);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-2, true", "2000, true", "-2, false", "2000, false"})
+  void withoutTheBucketTheLocalLogIsCopied(int localBytes, boolean isSilent) {
+    start("log.local.retention.bytes=" + localBytes);
+    if (isSilent) {
+      tiered.bucket.delay(100_000_000_000L, 100_000_000_000L);
+    } else {
+      tiered.bucket.refuse(ObjectStoreException.Reason.UNAVAILABLE, Long.MAX_VALUE);
+    }
+    replaceDisk(3);
+    assertThat(tiered.localStart(3)).isEqualTo(tiered.localStart(1));
+    tiered.bucket.delay(1_000_000, 1_000_000);
+    assertLeadsAloneAndKnowsTheProducer(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {".log", ".manifest"})
+  void recordsThatTheBucketHasLostAreCopied(String object) {
+    start(KEEPS_ALL);
+    tiered.bucket.remove(tiered.keys(object).get(3));
+    replaceDisk(3);
+    assertThat(tiered.localStart(3)).isZero();
+    assertLeadsAloneAndKnowsTheProducer(0);
+  }
+
+  @Test
+  void aThrottledUploadIsNotAwaited() {
+    start(KEEPS_ALL, "remote.log.manager.copy.max.bytes.per.second=100");
+    replaceDisk(3);
+    assertThat(tiered.localStart(3)).isBetween(3L, 18L);
+    assertLeadsAloneAndKnowsTheProducer(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void switchingTieringOffFetchesTheSkippedRecordsFromAPeer(boolean leads) {
+    start(KEEPS_ALL);
+    replaceDisk(3);
+    topic.produce(2);
+    if (leads) {
+      topic.stop(1, 2);
+      topic.start(1, 2);
+      topic.assertHealed();
+      assertThat(topic.partition().leader()).isEqualTo(3);
+    }
+    tiered.set("remote.storage.enable=false", "remote.log.delete.on.disable=true");
+    topic.assertHealed();
+    assertThat(tiered.keys("/data/")).isEmpty();
+    assertLeadsAloneAndKnowsTheProducer(0);
+  }
+
+  @Test
+  void switchingTieringOffLeavesAPartitionWritableIfAllReplicasHaveSkipped() {
+    start(KEEPS_ALL);
+    for (int node = 1; node <= 3; node++) {
+      replaceDisk(node);
+    }
+    tiered.set("remote.storage.enable=false", "remote.log.delete.on.disable=true");
+    topic.pass(10);
+    topic.produce(2);
+    assertThat(topic.partition().isr()).hasSize(3);
+    tiered.assertStartsAt(32);
+  }
+
+  @Test
+  void aTopicThatNoLongerUploadsIsCopied() {
+    start(KEEPS_ALL);
+    tiered.set("remote.log.copy.disable=true", "local.retention.bytes=-2");
+    replaceDisk(3);
+    assertThat(tiered.localStart(3)).isZero();
+  }
+
+  @Test
+  void aReplicaThatIsOnlyBehindKeepsItsRecords() {
+    start(KEEPS_ALL);
+    topic.kill(3);
+    tiered.fill(20);
+    topic.start(3);
+    topic.assertHealed();
+    assertThat(tiered.localStart(3)).isZero();
+  }
+
+  @Test
+  void theBalancerCountsTheSizeThatMovedReplicasWillGrowTo() {
+    start(KEEPS_ALL);
+    List<String> names = IntStream.range(0, 20).mapToObj(it -> "single-" + it).toList();
+    for (int i = 0; i < names.size(); i++) {
+      createAndFill(names.get(i), 1 + i % 4);
+    }
+    tiered.setForCluster(
+        "balancer.enable=true", "balancer.max.concurrent.moves=1", "balancer.interval.ms=200");
+    topic.start(5);
+    topic.pass(20);
+    assertThat(names)
+        .filteredOn(
+            it ->
+                topic.disk(5).fileSizes().keySet().stream()
+                    .anyMatch(file -> file.toString().contains("/" + it + "-0/")))
+        .hasSizeBetween(3, 5);
+  }
+
+  private void createAndFill(String name, int broker) {
+    var created =
+        new CreatableTopic()
+            .name(name)
+            .numPartitions(-1)
+            .replicationFactor((short) -1)
+            .assignments(List.of(new CreatableReplicaAssignment().brokerIds(List.of(broker))))
+            .configs(
+                List.of(new CreatableTopicConfig().name("remote.storage.enable").value("true")));
+    tiered.cluster.connect(1).ask(7, new CreateTopicsRequest().topics(List.of(created)));
+    topic.pass(1);
+    Topics client = new Topics(tiered.cluster.connect(broker));
+    for (int i = 0; i < 3; i++) {
+      client.produce(
+          name,
+          0,
+          new RecordBatchBuilder()
+              .add(tiered.cluster.world().wallMs(), null, ByteBuffer.allocate(1_000_000))
+              .build());
+    }
+  }
+}

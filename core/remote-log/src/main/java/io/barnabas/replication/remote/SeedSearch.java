@@ -1,0 +1,159 @@
+package io.barnabas.replication.remote;
+
+import static io.barnabas.environment.task.Stages.recovery;
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.backup.ReplicaSeedRequest;
+import io.barnabas.protocol.backup.ReplicaSeedResponse;
+import io.barnabas.replication.RemoteLog.Leader;
+import io.barnabas.replication.RemoteLog.Seed;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds where a follower may start its local log. Confined to the partition's shard. */
+record SeedSearch(TieredLog log, Leader leader) {
+  private static final Logger LOG = LoggerFactory.getLogger(SeedSearch.class);
+  private static final long BUCKET_TIMEOUT_MS = 15_000;
+  private static final long MIN_POLL_MS = 20;
+  private static final long MAX_POLL_MS = 1_000;
+
+  /** Implements {@link TieredLog#findSeed}. A leader before 0.6.0 provides no seed itself. */
+  CompletionStage<Optional<Seed>> first(long offset) {
+    if (log.task().isEmpty() || !log.terms().isTiered()) {
+      return completedStage(Optional.empty());
+    }
+    return fromBucket(
+            () ->
+                log.objects()
+                    .latest()
+                    .thenApply(log.objects()::required)
+                    .thenCompose(it -> RemoteSeed.find(log.objects(), it, offset)))
+        .exceptionallyCompose(recovery(_ -> fromLeader()))
+        .exceptionally(recovery(_ -> Optional.empty()));
+  }
+
+  private CompletionStage<Optional<Seed>> fromLeader() {
+    return ask(false)
+        .thenApply(
+            it ->
+                Optional.of(new RemoteSeed(catalogOf(it), it.localStartOffset(), it.producers())));
+  }
+
+  /** Implements {@link TieredLog#findLastSeed}. */
+  CompletionStage<Optional<Seed>> last() {
+    return ask(true).thenCompose(this::verified).exceptionally(recovery(this::copyInstead));
+  }
+
+  /**
+   * The bucket takes the place of this replica's copy, so it must list what the leader has on its
+   * disk.
+   */
+  private CompletionStage<Optional<Seed>> verified(ReplicaSeedResponse response) {
+    Catalog catalog = catalogOf(response);
+    if (catalog.endOffset() < response.localStartOffset()
+        || catalog.endOffset() <= log.local().logEndOffset()) {
+      return completedStage(Optional.empty());
+    }
+    var scan = new CatalogScan(log.remote().shard(), log.objects(), catalog);
+    return fromBucket(
+        () ->
+            scan.requireListed(response.localStartOffset())
+                .thenCompose(_ -> RemoteSeed.find(log.objects(), catalog, catalog.endOffset()))
+                .thenApply(it -> it.map(RemoteSeed::skippingLocal)));
+  }
+
+  private Optional<Seed> copyInstead(Throwable cause) {
+    if (leader.isFollowed().getAsBoolean()) {
+      LOG.warn(
+          "Partition {} can't start at the end of remote storage, and tries to copy the local log of broker {}: {}",
+          log.local().topicPartition(),
+          leader.brokerId(),
+          RemoteTask.textOf(cause));
+    }
+    return Optional.empty();
+  }
+
+  private static Catalog catalogOf(ReplicaSeedResponse response) {
+    return Catalog.decode("the leader's catalog", response.catalog());
+  }
+
+  private CompletionStage<Optional<Seed>> fromBucket(
+      Supplier<CompletionStage<Optional<RemoteSeed>>> search) {
+    log.count(RemoteShard.Event.BUILD_AUX_STATE_REQUESTS, 1);
+    CompletableFuture<Optional<Seed>> found = new CompletableFuture<>();
+    Stages.watch(
+        log.remote()
+            .seedSearches()
+            .run(
+                () -> {
+                  if (found.isDone()) {
+                    return Stages.done();
+                  }
+                  CompletionStage<Optional<Seed>> read =
+                      Stages.attempt(search).thenApply(it -> it.map(Seed.class::cast));
+                  Stages.forward(read, found);
+                  return Stages.settled(read);
+                }));
+    Stages.onFailure(found, this::note);
+    return Stages.within(log.remote().shard(), BUCKET_TIMEOUT_MS, found.thenApply(_ -> true), false)
+        .thenCompose(
+            isInTime -> {
+              if (!isInTime) {
+                found.completeExceptionally(
+                    new ObjectStoreException(
+                        ObjectStoreException.Reason.UNAVAILABLE, "the bucket does not respond"));
+              }
+              return found;
+            });
+  }
+
+  private void note(Throwable failure) {
+    log.count(RemoteShard.Event.BUILD_AUX_STATE_ERRORS, 1);
+    log.task().ifPresent(it -> it.note(failure));
+  }
+
+  /** Polls the leader while its response is pending. Fails if the leader refuses. */
+  private CompletionStage<ReplicaSeedResponse> ask(boolean uploadsTail) {
+    var request =
+        new ReplicaSeedRequest()
+            .topicId(log.local().identity().topicId())
+            .partition(log.local().topicPartition().partition())
+            .leaderEpoch(leader.epoch())
+            .uploadsTail(uploadsTail);
+    CompletableFuture<ReplicaSeedResponse> result = new CompletableFuture<>();
+    long beganNs = log.remote().nowNs();
+    Shard shard = log.remote().shard();
+    return Stages.repeat(
+            shard,
+            () ->
+                log.remote()
+                    .host()
+                    .askForSeed(shard, leader.brokerId(), request)
+                    .thenCompose(
+                        response -> {
+                          if (!response.refusal().isEmpty()
+                              || !leader.isFollowed().getAsBoolean()) {
+                            throw new RefusedException(
+                                ErrorCode.OFFSET_NOT_AVAILABLE, response.refusal());
+                          }
+                          if (!response.isPending()) {
+                            result.complete(response);
+                            return completedStage(false);
+                          }
+                          long waitedMs = (log.remote().nowNs() - beganNs) / 1_000_000;
+                          return Stages.after(
+                                  shard, Math.clamp(waitedMs / 8, MIN_POLL_MS, MAX_POLL_MS))
+                              .thenApply(_ -> true);
+                        }))
+        .thenCompose(_ -> result);
+  }
+}
