@@ -29,7 +29,7 @@ record MirrorRow(long bytes) implements Row {
   private static final String STEADY = "mirror-steady";
   private static final String FIXED = "mirror-fixed";
 
-  /** A rate that MirrorMaker sustains on two cores. */
+  /** Half the rate at which MirrorMaker copies on two cores at 2.6 GHz. */
   private static final double FIXED_BYTES_PER_SECOND = 58e6;
 
   private static final int PARTITIONS = ProduceRow.PARTITIONS;

@@ -172,6 +172,9 @@ class ScalingTest {
   private BrokerSettings tiered(BrokerSettings node) {
     return node.forGroups()
         .with("remote.storage.url", folder.resolve("bucket").toUri().toString())
+        .with("offsets.topic.replication.factor", "1")
+        .with("transaction.state.log.replication.factor", "1")
+        .with("transaction.state.log.min.isr", "1")
         .with("transaction.state.log.num.partitions", "1")
         .with("replica.fetch.max.bytes", "20000");
   }
