@@ -12,7 +12,7 @@ permissions:
 jobs:
   long-tests:
     runs-on: ubuntu-24.04
-    timeout-minutes: 300
+    timeout-minutes: 360 # the most that a hosted runner allows
     container:
       image: node:20-bookworm
       options: --privileged --init
