@@ -1,8 +1,11 @@
 """Sphinx settings for the manual's site. The pages are the checkout's Markdown files, where they are."""
 import posixpath
 import re
+from typing import Any
 
+from pygments.lexers.special import TextLexer
 from sphinx.application import Sphinx
+from sphinx.search.en import SearchEnglish
 
 JAVADOC = 'build/site/javadoc'
 DECISIONS = 'build/site/decisions'
@@ -11,9 +14,8 @@ project = 'Barnabas'
 root_doc = 'README'
 include_patterns = ['*.md', 'docs/**', 'examples/README.md', 'proof/benchmarks/README.md', 'build/site/*.md']
 source_suffix = {'.md': 'markdown'}
-extensions = ['myst_parser', 'sphinxcontrib.mermaid']
+extensions = ['myst_parser']
 myst_heading_anchors = 6
-myst_fence_as_directive = ['mermaid']
 highlight_language = 'none'
 smartquotes = False  # it would turn the two hyphens of an option into a dash
 suppress_warnings = ['misc.highlighting_failure']  # examples leave parts out
@@ -22,7 +24,22 @@ html_title = 'Barnabas'
 html_copy_source = False
 html_show_copyright = False
 html_static_path = ['static']
-html_css_files = ['tables.css']
+html_css_files = ['manual.css']
+
+
+class ManualSearch(SearchEnglish):
+    """Searches for a setting by its whole name, and for Chinese, which has no spaces, by pairs of characters."""
+
+    js_splitter_code = r'''
+        var splitQuery = (query) => [
+          ...query.match(/\w+(\.\w+)*/g) ?? [],
+          ...Array.from(query.matchAll(/(?=([\u4e00-\u9fff]{2}))/g), (pair) => pair[1]),
+        ];'''
+
+    def split(self, text: str) -> list[str]:
+        words = re.findall(r'\w+', text, re.ASCII)
+        names = re.findall(r'\w+(?:\.\w+)+', text, re.ASCII)
+        return words + names + re.findall(r'(?=([\u4e00-\u9fff]{2}))', text)
 
 
 def toctree(caption: str, entries: list[str]) -> str:
@@ -35,7 +52,7 @@ def navigation(readme: str) -> str:
     for task, links in re.findall(r'^\| ([^|]+) \| (\[.+) \|$', readme.split('## Documentation')[1], re.MULTILINE):
         entries = [f'{title} <{page}>' for title, page in re.findall(r'\[([^]]+)]\(([^)]+)\.md\)', links)]
         sections.append(toctree(task[0].upper() + task[1:], entries))
-    return ''.join(sections) + toctree('More', [JAVADOC, 'README.zh-CN', 'proof/benchmarks/README'])
+    return ''.join(sections) + toctree('More', [JAVADOC, '中文 <README.zh-CN>', 'proof/benchmarks/README'])
 
 
 def prepare(app: Sphinx, page: str, source: list[str]) -> None:
@@ -48,5 +65,16 @@ def prepare(app: Sphinx, page: str, source: list[str]) -> None:
         source[0] += toctree('Internals', ['docs/internals/*'])
 
 
+def finish(app: Sphinx, page: str, template: str, context: dict[str, Any], doctree: object) -> None:
+    if page == 'README.zh-CN':
+        context['language'] = 'zh-CN'  # or a browser may pick Japanese forms of the characters
+    if 'class="highlight-mermaid' in context.get('body', ''):
+        app.add_js_file('mermaid.min.js')
+        app.add_js_file('diagrams.js')
+
+
 def setup(app: Sphinx) -> None:
+    app.add_search_language(ManualSearch)
+    app.add_lexer('mermaid', TextLexer)
+    app.connect('html-page-context', finish)
     app.connect('source-read', prepare)
