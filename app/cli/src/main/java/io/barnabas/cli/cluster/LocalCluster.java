@@ -53,7 +53,9 @@ final class LocalCluster {
   static LocalCluster start(int nodes, int firstPort) throws IOException {
     for (int port = firstPort; port < firstPort + nodes; port++) {
       if (!isFree(port)) {
-        throw new ClientException("port " + port + " is taken; choose others with --port");
+        throw new ClientException(
+            "port %s is taken; if a broker runs there, stop it, or choose other ports with --port"
+                .formatted(port));
       }
     }
     Path folder = Files.createTempDirectory("barnabas-cluster-");

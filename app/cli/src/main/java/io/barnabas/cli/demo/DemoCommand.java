@@ -16,6 +16,7 @@ import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.Sent;
+import io.barnabas.protocol.ErrorCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,8 @@ import picocli.CommandLine.Option;
 public final class DemoCommand implements Callable<Integer> {
   private static final int PARTITIONS = 3;
   private static final int TICK_MS = 100;
+  private static final List<String> TOPICS =
+      List.of(Orders.ORDERS, Orders.PAYMENTS, Orders.DEADLINES, Orders.EXPIRED);
 
   /** The slow group takes a while to leave, and only then it can be deleted. */
   private static final int CLEARING_MS = 20_000;
@@ -102,8 +105,7 @@ public final class DemoCommand implements Callable<Integer> {
 
   private List<String> createTopics(Cluster cluster) {
     TopicAdmin admin = new TopicAdmin(cluster);
-    List.of(Orders.ORDERS, Orders.PAYMENTS)
-        .forEach(it -> admin.create(NewTopic.of(it, PARTITIONS, -1)));
+    List.of(Orders.ORDERS, Orders.PAYMENTS).forEach(it -> create(admin, it, PARTITIONS));
     try {
       admin.create(
           new NewTopic(
@@ -116,8 +118,22 @@ public final class DemoCommand implements Callable<Integer> {
       console.err().println("The shop plays without scheduled messages: " + e.getMessage());
       return List.of(Orders.ORDERS, Orders.PAYMENTS);
     }
-    admin.create(NewTopic.of(Orders.EXPIRED, 1, -1));
-    return List.of(Orders.ORDERS, Orders.PAYMENTS, Orders.DEADLINES, Orders.EXPIRED);
+    create(admin, Orders.EXPIRED, 1);
+    return TOPICS;
+  }
+
+  private void create(TopicAdmin admin, String topic, int partitions) {
+    try {
+      admin.create(NewTopic.of(topic, partitions, -1));
+    } catch (ServerErrorException e) {
+      if (e.code() != ErrorCode.TOPIC_ALREADY_EXISTS) {
+        throw e;
+      }
+      throw new ClientException(
+          ("Topic %s already exists. If another demo is running, stop it. If one was killed, delete"
+                  + " its topics: kafka-topics.sh --bootstrap-server %s --delete --topic %s")
+              .formatted(topic, server, String.join(",", TOPICS)));
+    }
   }
 
   private static void sell(Cluster cluster, List<String> topics, OrderlyEnd end)
