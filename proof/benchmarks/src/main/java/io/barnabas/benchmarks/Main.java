@@ -73,7 +73,7 @@ public final class Main implements Callable<Integer> {
   @Option(
       names = "--headline",
       description =
-          "The headline tables of docs/benchmarks.md. Those of three nodes need root. Their chart goes to proof/benchmarks/target/benchmarks.svg.")
+          "The main workloads. Those of three nodes need root. Their chart goes to proof/benchmarks/target/benchmarks.svg.")
   private boolean isHeadline;
 
   @Option(
