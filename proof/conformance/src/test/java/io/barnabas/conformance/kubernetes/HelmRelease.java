@@ -29,11 +29,12 @@ final class HelmRelease {
   private HelmRelease() {}
 
   /**
-   * The command also waits until the workloads are gone. Helm 4 may return while a StatefulSet is
-   * still terminating, and the next install would adopt it.
+   * The command waits until the release's objects are gone, or the next install would adopt them.
+   * Helm 4's own {@code --wait} may return or fail while a StatefulSet is still terminating.
    */
   static String uninstall(String release) {
-    return "helm uninstall %s --wait --cascade foreground; until [ -z \"$(kubectl get statefulset,deployment -o name)\" ]; do sleep 1; done"
+    return ("helm get manifest %1$s > uninstalled.yaml; helm uninstall %1$s --cascade foreground;"
+            + " until left=$(kubectl get -f uninstalled.yaml --ignore-not-found -o name) && [ -z \"$left\" ]; do sleep 1; done")
         .formatted(release);
   }
 
