@@ -192,8 +192,9 @@ public final class Main implements Callable<Integer> {
               : List.of("kafka", "barnabas");
     }
     List<Contestant> contestants = contestants(target);
+    List<Part> parts = parts();
     try {
-      for (Part part : parts()) {
+      for (Part part : parts) {
         new Comparison(
                 takingPart(contestants, part), part.rows(), windows(part), data, profiler(target))
             .run(part.rounds(), results);
@@ -212,7 +213,9 @@ public final class Main implements Callable<Integer> {
           target.resolve("benchmarks.svg"),
           new RatioChart(results, CHARTED, Contestant.APACHE_KAFKA, Contestant.BARNABAS).render());
     }
-    System.err.println("The load generator's share of one core, at most:");
+    if (!results.generatorShares().isEmpty()) {
+      System.err.println("The load generator's share of one core, at most:");
+    }
     results
         .generatorShares()
         .forEach(
@@ -317,7 +320,9 @@ public final class Main implements Callable<Integer> {
 
   private <T> T known(@Nullable T value, String option, String name) {
     if (value == null) {
-      throw new ParameterException(new CommandLine(this), "%s: no %s".formatted(option, name));
+      throw new ParameterException(
+          new CommandLine(this),
+          "%s: unknown name '%s'. The help below lists the known ones.".formatted(option, name));
     }
     return value;
   }
