@@ -333,6 +333,8 @@
         <artifactId>spotless-maven-plugin</artifactId>
         <version>${spotless.version}</version>
         <configuration>
+          <!-- The files have these on Windows too. -->
+          <lineEndings>UNIX</lineEndings>
           <java>
             <includes>
               <include>src/*/java/**/*.java</include>
@@ -415,7 +417,6 @@
       </activation>
       <properties>
         <spotless.check.skip>true</spotless.check.skip>
-        <enforcer.skip>true</enforcer.skip>
       </properties>
       <build>
         <plugins>

@@ -66,6 +66,7 @@
         <configuration>
           <includeScope>provided</includeScope>
           <prefix>.</prefix>
+          <fileSeparator>/</fileSeparator>
           <pathSeparator>:</pathSeparator>
         </configuration>
         <executions>

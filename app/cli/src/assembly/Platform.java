@@ -25,9 +25,11 @@ record Platform(List<String> systems, List<String> processors) {
   /** The one that Java calls by these names. */
   static Platform of(String system, String processor) {
     return new Platform(
-        system.startsWith("Mac")
-            ? List.of("mac", "darwin")
-            : List.of(system.toLowerCase(Locale.ROOT)),
+        switch (system.split(" ", -1)[0]) {
+          case "Mac" -> List.of("mac", "darwin");
+          case "Windows" -> List.of("win", "windows");
+          default -> List.of(system.toLowerCase(Locale.ROOT));
+        },
         switch (processor) {
           case "amd64", "x86_64" -> List.of("amd64", "x86_64");
           case "aarch64" -> List.of("aarch64", "aarch_64");

@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.toList;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -17,7 +16,7 @@ import org.codehaus.plexus.compiler.CompilerResult;
 /** {@code -Werror} for all files but those in {@code exempt-tests.txt}. */
 final class NewFileWarnings {
   /** Relative to the root of the checkout. */
-  static final List<Path> EXEMPT = readExempt();
+  static final List<String> EXEMPT = readExempt();
 
   private NewFileWarnings() {}
 
@@ -26,7 +25,7 @@ final class NewFileWarnings {
     for (CompilerMessage message : result.getCompilerMessages()) {
       if (!isWarningInFile(message)) {
         messages.add(message);
-      } else if (EXEMPT.stream().noneMatch(Path.of(message.getFile())::endsWith)) {
+      } else if (!isExempt(message.getFile())) {
         messages.add(asError(message));
       } else if (!result.isSuccess()) {
         messages.add(message); // -Werror may have failed on it
@@ -41,6 +40,14 @@ final class NewFileWarnings {
         && (message.getKind() == Kind.WARNING || message.getKind() == Kind.MANDATORY_WARNING);
   }
 
+  /**
+   * Compares text, because on Windows the compiler names a file {@code /C:/...}, which is no path.
+   */
+  private static boolean isExempt(String file) {
+    String name = file.replace('\\', '/');
+    return EXEMPT.stream().anyMatch(exempt -> name.endsWith("/" + exempt));
+  }
+
   private static CompilerMessage asError(CompilerMessage warning) {
     return new CompilerMessage(
         warning.getFile(),
@@ -52,13 +59,12 @@ final class NewFileWarnings {
         warning.getMessage());
   }
 
-  private static List<Path> readExempt() {
+  private static List<String> readExempt() {
     try (InputStream in =
         Objects.requireNonNull(NewFileWarnings.class.getResourceAsStream("exempt-tests.txt"))) {
       return new String(in.readAllBytes(), UTF_8)
           .lines()
           .filter(line -> !line.startsWith("#"))
-          .map(Path::of)
           .collect(toList());
     } catch (IOException e) {
       throw new UncheckedIOException(e);

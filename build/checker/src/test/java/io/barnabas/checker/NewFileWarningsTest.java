@@ -30,13 +30,23 @@ class NewFileWarningsTest {
   }
 
   @Test
+  void anExemptFileIsKnownByItsNamesOnWindows() {
+    String name = "C:/work/" + NewFileWarnings.EXEMPT.getFirst();
+    assertThat(compiled("/" + name).isSuccess()).isTrue();
+    assertThat(compiled(name.replace('/', '\\')).isSuccess()).isTrue();
+  }
+
+  @Test
   void everyExemptFileExists() {
     assertThat(NewFileWarnings.EXEMPT).allSatisfy(it -> assertThat(CHECKOUT.resolve(it)).exists());
   }
 
   private static CompilerResult compiled(Path file) {
-    var warning =
-        new CompilerMessage(file.toString(), Kind.WARNING, 1, 1, 1, 1, "[UnusedVariable]");
+    return compiled(file.toString());
+  }
+
+  private static CompilerResult compiled(String file) {
+    var warning = new CompilerMessage(file, Kind.WARNING, 1, 1, 1, 1, "[UnusedVariable]");
     return NewFileWarnings.asErrors(new CompilerResult(true, List.of(warning)));
   }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -21,7 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the portable .zip by its batch files, and the test kit, on a Windows JDK under Wine. */
+/**
+ * Runs the portable .zip by its batch files, the test kit and mvnw.cmd on a Windows JDK under Wine.
+ */
 @Tag("long")
 @Timeout(600)
 class WindowsTest {
@@ -29,6 +32,10 @@ class WindowsTest {
   private static final String AT = " --bootstrap-server localhost:9092";
   private static final String READY = "Barnabas is ready";
   private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
+  private static final Path REPOSITORY =
+      Path.of(
+          System.getProperty(
+              "localRepository", System.getProperty("user.home") + "/.m2/repository"));
 
   @TempDir static Path folder;
 
@@ -41,7 +48,7 @@ class WindowsTest {
   @Timeout(900)
   static void unpack() throws IOException {
     Path zip = PortableArchives.ending("zip");
-    wine = Wine.start(folder);
+    wine = Wine.start(folder, REPOSITORY);
     Files.copy(zip, wine.folder().resolve("portable.zip"));
     // The link keeps the Chinese name out of this JVM, whose locale may be ASCII.
     wine.bash(
@@ -336,13 +343,52 @@ class WindowsTest {
     Path kit = Files.createDirectories(home.resolve("kit"));
     Path built = Archive.checkout().home().resolve("adapters/test-kit/target");
     try (var jars = Files.newDirectoryStream(built, "barnabas-test-*[0-9T].jar")) {
-      OlderJava.copy(jars.iterator().next(), kit.resolve("kit.jar"));
+      Iterator<Path> found = jars.iterator();
+      assertThat(found).as("the test kit's jar, which ./mvnw package builds").hasNext();
+      OlderJava.copy(found.next(), kit.resolve("kit.jar"));
     }
     wine.bash("cp libs/{kafka-clients,slf4j-api,zstd-jni,lz4-java,snappy-java}-*.jar kit");
 
     assertThat(run(Kit.class, "kit\\*", nodes))
         .contains("ends with: last\nfolder is left: false\n")
         .doesNotContain("Exception");
+  }
+
+  /** Goes only as far as the formatter, because the compiler of Wine's JDK is too old. */
+  @Test
+  void mvnwFetchesMavenOnceAndBeginsTheBuild() {
+    // The box has no route out, so Maven is fetched from outside it.
+    Job.begin(
+            Archive.checkout().home(),
+            """
+            set -e; home='%s'; mkdir "$home/source"
+            cp -r --parents mvnw.cmd .mvn pom.xml */pom.xml */*/pom.xml build/toolchain build/checker/src "$home/source"
+            url=$(grep '^maven Windows' build/toolchain/pins | cut -d ' ' -f 4)
+            '%s/bin/java' build/toolchain/Download.java "$url" "%s/${url##*/}"
+            """
+                .formatted(home, System.getProperty("java.home"), home.getParent()))
+        .awaitExit(0);
+    Wine prompt = wine.with(Wine.CHINESE).in(home.resolve("source"));
+    String offline = "set BARNABAS_NO_DOWNLOAD=1\n";
+    assertThat(prompt.begin("set JAVA_HOME=C:\\nothing\nmvnw.cmd -v").awaitExit(1))
+        .contains("needs a JDK");
+    assertThat(prompt.begin(offline + "mvnw.cmd -v").awaitExit(1)).contains("Put mvn on the PATH");
+
+    // Wine's cmd.exe can't expand the wildcard by which Maven's own script finds this jar.
+    String launcher = "set CLASSWORLDS_JAR=C:\\launcher.jar\n";
+    wine.bash(
+        "cd /data/wine/drive_c; busybox unzip -p apache-maven-*.zip '*/boot/*.jar' > launcher.jar");
+    String build =
+        "mvnw.cmd -B -o -Dmaven.repo.local=Z:%s -pl build/checker process-sources"
+            .formatted(REPOSITORY);
+    assertThat(
+            prompt
+                .begin(launcher + "set BARNABAS_TOOLCHAIN_MIRROR=file:///C:/\n" + build)
+                .awaitExit(1))
+        .contains("No Maven was found", "builds with a JDK of release 25");
+    assertThat(prompt.output(launcher + offline + build + " -Denforcer.skip"))
+        .contains("(format) @ barnabas-checker", "BUILD SUCCESS")
+        .doesNotContain("needs a JDK");
   }
 
   private static String run(Class<?> program, String classPath, String arguments)

@@ -31,10 +31,12 @@ record Wine(Box box, Path folder, String locale) {
       export WINEPREFIX=/data/wine WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml=;winemenubuilder.exe=d'
       """;
 
-  /** Starts a box with Wine and the JDK. The caller closes the box. */
-  static Wine start(Path folder) throws IOException {
+  /**
+   * Starts a box with Wine and the JDK, which can read {@code shared}. The caller closes the box.
+   */
+  static Wine start(Path folder, Path shared) throws IOException {
     Path jdk = installJdk();
-    Box box = Box.start(folder, jdk);
+    Box box = Box.start(folder, jdk, shared);
     try {
       box.output(
           VARIABLES
