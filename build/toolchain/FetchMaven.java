@@ -1,19 +1,20 @@
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigInteger;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
  * {@code java FetchMaven.java PINS CACHE} does for {@code mvnw.cmd} what the script {@code fetch}
  * does for {@code mvnw}: it prints the pinned Maven's folder in CACHE, and installs it if needed.
+ * It keeps to Java 11, so that an old JDK gets as far as Maven's message about it.
  */
 final class FetchMaven {
   private static final int TIMEOUT_MS = 60_000;
@@ -56,7 +57,8 @@ final class FetchMaven {
     connection.setReadTimeout(TIMEOUT_MS);
     try (InputStream in = connection.getInputStream()) {
       byte[] zip = in.readAllBytes();
-      String actual = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(zip));
+      byte[] digest = MessageDigest.getInstance("SHA-256").digest(zip);
+      String actual = String.format("%064x", new BigInteger(1, digest));
       if (!actual.equals(checksum)) {
         throw new IOException(url + " has the SHA-256 " + actual + " instead of " + checksum);
       }

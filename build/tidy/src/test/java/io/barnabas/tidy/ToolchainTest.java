@@ -116,7 +116,7 @@ class ToolchainTest {
   void theFetcherOfWindowsChecksTheDownloadAndKeepsIt() throws Exception {
     String pin =
         """
-        "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -d . build/toolchain/FetchMaven.java
+        "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 --release 11 -d . build/toolchain/FetchMaven.java
         "$JAVA_HOME/bin/jar" -cMf good.zip maven
         echo "maven Windows $(sha256sum < good.zip | cut -d ' ' -f 1) file://$PWD/maven.zip" > pins
         """;
