@@ -34,7 +34,8 @@ final class HelmRelease {
    */
   static String uninstall(String release) {
     return ("helm get manifest %1$s > uninstalled.yaml; helm uninstall %1$s --cascade foreground;"
-            + " until left=$(kubectl get -f uninstalled.yaml --ignore-not-found -o name) && [ -z \"$left\" ]; do sleep 1; done")
+            + " while sleep 1; do left=$(kubectl get -f uninstalled.yaml --ignore-not-found -o name);"
+            + " [ -n \"$left\" ] || break; done")
         .formatted(release);
   }
 
