@@ -306,7 +306,7 @@
         <configuration>
           <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto -XX:+UseSerialGC ${test.memory} ${test.compiler} @{test.coverage} ${test.jvm.arguments}</argLine>
           <systemPropertyVariables>
-            <!-- For NoDefects in build/property. -->
+            <!-- For the extensions in build/property. -->
             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
           </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
