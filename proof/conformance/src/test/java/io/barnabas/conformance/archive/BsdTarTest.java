@@ -22,6 +22,7 @@ class BsdTarTest {
         set -e; checkout='%s'; mkdir build path
         for part in bin conf config LICENSE NOTICE build/archive; do cp -a "$checkout/$part" $part; done
         ln -s "$checkout"/app "$checkout"/io "$checkout"/web .; ln -sf "$checkout/bin/barnabas" bin; ln -s /usr/bin/bsdtar path/tar
+        printf '#!/bin/sh\\nexec "%%s/build/assemble"\\n' "$checkout" > build/assemble; chmod +x build/assemble
         PATH=$PWD/path:$PATH build/archive/make
         """
                 .formatted(Archive.checkout().home()))

@@ -26,6 +26,7 @@ final class PortableArchives {
               for part in bin conf config LICENSE NOTICE build/archive; do cp -a "$checkout/$part" $part; done
               ln -s "$checkout"/app "$checkout"/io "$checkout"/web .
               printf '#!/bin/sh\\nexec "%%s/bin/barnabas" "$@"\\n' "$checkout" > bin/barnabas
+              printf '#!/bin/sh\\nexec "%%s/build/assemble"\\n' "$checkout" > build/assemble; chmod +x build/assemble
               build/archive/make --portable
               """
                   .formatted(Archive.checkout().home()))
