@@ -20,6 +20,7 @@ import io.barnabas.replication.repair.Verdict.Finding;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,9 @@ final class LogRepair {
   /** After an unsuccessful search, the next one waits for this multiple of its duration. */
   private static final int SEARCH_REST_FACTOR = 20;
 
+  /** Repairs that began together with a finished one may run so much longer. */
+  private static final long SIBLING_REPAIRS_NS = 60_000 * NS_PER_MS;
+
   private final ReplicaWorld world;
   private final Shard shard;
   private final ReplicaLifecycle life;
@@ -45,6 +49,11 @@ final class LogRepair {
 
   /** The last patched segment. If it is corrupt again, another patch would not help. */
   private long patchedSegment = -1;
+
+  /** The last repair, while its quarantine may still have to give way. */
+  private @Nullable Damage finished;
+
+  private long finishedNs;
 
   LogRepair(
       ReplicaWorld world,
@@ -65,7 +74,8 @@ final class LogRepair {
   /** Called only while no step is running, and the log is neither opening nor closing. */
   void carryOut(Verdict verdict) {
     switch (verdict) {
-      case SERVE, WAIT -> {}
+      case SERVE -> makeRoomForSiblings();
+      case WAIT -> {}
       case ACCEPT -> accept();
       case COMPARE -> {
         if (evidence.findsNoneBetter(storage.ownEnd(), storage.replica() != null)) {
@@ -325,6 +335,17 @@ final class LogRepair {
     endIf(false);
   }
 
+  private void makeRoomForSiblings() {
+    Damage done = finished;
+    if (done != null && disk.isFull()) {
+      finished = null;
+      if (shard.clock().monotonicNs() - finishedNs < SIBLING_REPAIRS_NS) {
+        Quarantine aside = evidence.quarantine(done);
+        Stages.watch(storage.change(it -> aside.shrink(it, done.ownFromOffset(), 0)));
+      }
+    }
+  }
+
   /** Ends a repair if the log has caught up, or has regained its old length. */
   void endIf(boolean isCaughtUp) {
     Replica replica = storage.replica();
@@ -338,6 +359,8 @@ final class LogRepair {
         "Replica of {} is repaired; any replaced files are kept in {}",
         life.partition(),
         aside.folder());
+    finished = done;
+    finishedNs = shard.clock().monotonicNs();
     if (evidence.isReplaceable()) {
       Stages.watch(storage.change(aside::deleteEarlier));
     }
