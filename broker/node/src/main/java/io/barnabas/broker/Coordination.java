@@ -99,7 +99,8 @@ public record Coordination(
       BrokerConfig config, List<Shard> shards, ClusterMember member, Transport transport) {
     GroupCounters counters = new GroupCounters();
     ControllerClient controller = new ControllerClient(member.home(), member.controller());
-    OtherBrokers forShareState = new OtherBrokers(config, shards, transport, member.image());
+    OtherBrokers forShareState =
+        new OtherBrokers(config, shards, transport, member.image()).forRepeatableRequests();
     OtherBrokers forDeadLetters = new OtherBrokers(config, shards, transport, member.image());
     HostedShares shares =
         new HostedShares(
@@ -113,8 +114,10 @@ public record Coordination(
             .toList();
     Markers markers = new Markers(member.image(), member.partitions(), groups);
     // A marker waits for its replicas; no producer's question is to wait behind it.
-    OtherBrokers forMarkers = new OtherBrokers(config, shards, transport, member.image());
-    OtherBrokers forQuestions = new OtherBrokers(config, shards, transport, member.image());
+    OtherBrokers forMarkers =
+        new OtherBrokers(config, shards, transport, member.image()).forRepeatableRequests();
+    OtherBrokers forQuestions =
+        new OtherBrokers(config, shards, transport, member.image()).forRepeatableRequests();
     List<OtherBrokers> others = List.of(forMarkers, forQuestions, forShareState, forDeadLetters);
     member
         .controller()

@@ -2,29 +2,32 @@ package io.barnabas.quorum;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.EarlyVerdict;
 import io.barnabas.environment.task.Stages;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
 
-/** Detects a quorum leader that does not respond to a fetch. Confined to the home shard. */
+/**
+ * Detects a quorum leader that does not respond to a fetch. Raft's pre-vote makes sure that a
+ * majority agrees. Confined to the home shard.
+ */
 final class LeaderWatch {
-  /** An idle leader holds a fetch for 500 ms. The remaining time allows for the leader's disk. */
-  private static final long SILENCE_MS = 1_300;
-
-  /** On a slow link, a fetch may take this much longer than the last one did. */
+  /** How much later than an idle leader's a response may be. That allows for the leader's disk. */
   private static final long MARGIN_MS = 800;
 
   private static final long MS_NS = 1_000_000;
 
   private final Shard home;
   private final Runnable giveUp;
+  private final EarlyVerdict verdict;
   private IntPredicate watched = _ -> false;
   private int leader = -1;
-  private long lastFetchMs;
+
   private boolean isSilent;
 
-  LeaderWatch(Shard home, Runnable giveUp) {
+  LeaderWatch(Shard home, long fetchTimeoutMs, Runnable giveUp) {
+    this.verdict = new EarlyVerdict(home.clock(), MARGIN_MS, fetchTimeoutMs);
     this.home = home;
     this.giveUp = giveUp;
   }
@@ -46,22 +49,29 @@ final class LeaderWatch {
   void onFetch(int node, CompletionStage<?> response) {
     if (node == leader && watched.test(node)) {
       long sentNs = home.clock().monotonicNs();
-      long patienceMs = Math.max(SILENCE_MS, lastFetchMs + MARGIN_MS);
-      Timer timer = home.timers().schedule(patienceMs, () -> onSilence(node));
+      long patienceMs = RaftNode.FETCH_MAX_WAIT_MS + verdict.timeoutMs();
+      Timer timer =
+          home.timers().schedule(patienceMs, () -> onSilence(node, msSince(sentNs) - patienceMs));
       Stages.whenDone(
           response,
           (_, failure) -> {
             timer.cancel();
             if (failure == null && node == leader) {
               isSilent = false;
-              lastFetchMs = (home.clock().monotonicNs() - sentNs) / MS_NS;
+              verdict.onRecovery(msSince(sentNs) - RaftNode.FETCH_MAX_WAIT_MS);
             }
           });
     }
   }
 
-  private void onSilence(int node) {
-    if (node == leader) {
+  private long msSince(long timeNs) {
+    return (home.clock().monotonicNs() - timeNs) / MS_NS;
+  }
+
+  private void onSilence(int node, long lateMs) {
+    if (lateMs >= EarlyVerdict.LATE_JUDGE_MS) {
+      verdict.onJudgeInDoubt();
+    } else if (node == leader) {
       isSilent = true;
       giveUp.run();
     }

@@ -76,7 +76,7 @@ final class Peers implements NetworkChannel {
     /** It says that it belongs to another cluster. */
     void onForeign(InetSocketAddress address);
 
-    /** Its machine refuses connections: its process is dead. */
+    /** Its machine refuses connections, or its Raft library does not run. */
     void onGone(InetSocketAddress address);
 
     /** It was sent a fetch. */
@@ -164,6 +164,8 @@ final class Peers implements NetworkChannel {
     if (failure == null) {
       if (errorOf(response) == ErrorCode.INCONSISTENT_CLUSTER_ID.code()) {
         signs.onForeign(address);
+      } else if (errorOf(response) == ErrorCode.BROKER_NOT_AVAILABLE.code()) {
+        signs.onGone(address);
       }
     } else if (!tasks.isClosed() && Stages.causeOf(failure) instanceof ConnectException) {
       signs.onGone(address);
@@ -244,18 +246,15 @@ final class Peers implements NetworkChannel {
   }
 
   private RequestChannel channel(Way way) {
-    return channels.computeIfAbsent(
-        way,
-        _ ->
-            new RequestChannel(
-                home,
-                transport,
-                way.address(),
-                new ChannelSettings(
-                    "raft-" + self.nodeId(),
-                    self.settings().requestTimeoutMs(),
-                    PACE_MS,
-                    MAX_BACKOFF_MS)));
+    return channels.computeIfAbsent(way, this::newChannel);
+  }
+
+  private RequestChannel newChannel(Way way) {
+    long timeoutMs = self.settings().requestTimeoutMs();
+    var settings = new ChannelSettings("raft-" + self.nodeId(), timeoutMs, PACE_MS, MAX_BACKOFF_MS);
+    return new RequestChannel(home, transport, way.address(), settings)
+        .reconnectWhenSilent(
+            way.isForNews() ? RaftNode.FETCH_MAX_WAIT_MS : timeoutMs, timeoutMs, _ -> {});
   }
 
   /** To be called on the home shard. */

@@ -15,15 +15,10 @@ import io.barnabas.protocol.Message;
 import java.net.InetSocketAddress;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
@@ -55,9 +50,7 @@ public final class QuorumStore implements SharedStore {
   private final ClockCheck clocks;
   private final RaftStatus status;
   private final LeaderWatch leaderWatch;
-  private final Map<Long, CompletableFuture<?>> unanswered = new TreeMap<>();
-  private final ArrayDeque<Appended> appended = new ArrayDeque<>();
-  private final Set<InetSocketAddress> foreign = new HashSet<>();
+  private final OwedAnswers owed = new OwedAnswers();
   private final CompletableFuture<Void> opened = new CompletableFuture<>();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private RaftThread thread;
@@ -65,7 +58,7 @@ public final class QuorumStore implements SharedStore {
   private Runnable onOtherLeader = () -> {};
   private @Nullable Listener listener;
   private @Nullable InetSocketAddress leader;
-  private long questions;
+
   private volatile int leaderId = NO_LEADER;
   private int epoch;
   private int lastEpoch;
@@ -80,7 +73,8 @@ public final class QuorumStore implements SharedStore {
   /** From a failure until the node has caught up. */
   private boolean isBehind;
 
-  private record Appended(long lastOffset, CompletableFuture<Long> stage) {}
+  /** Until the library has resigned, which it can't while it waits for its disk. */
+  private boolean isResigning;
 
   /** A store that takes part from {@link #open} on. */
   public QuorumStore(Shard home, Transport transport, QuorumMember member) {
@@ -91,7 +85,8 @@ public final class QuorumStore implements SharedStore {
     this.survey = new QuorumSurvey(home, transport, member);
     this.status = new RaftStatus(home.clock());
     this.clocks = new ClockCheck(home.clock());
-    this.leaderWatch = new LeaderWatch(home, this::suspectLeader);
+    this.leaderWatch =
+        new LeaderWatch(home, member.settings().fetchTimeoutMs(), this::suspectLeader);
     prepareLibrary();
   }
 
@@ -145,11 +140,8 @@ public final class QuorumStore implements SharedStore {
 
   /** A stage that fails if the library ends before it has answered. */
   private <T> CompletableFuture<T> expected() {
-    CompletableFuture<T> stage = new CompletableFuture<>();
-    long number = questions++;
-    unanswered.put(number, stage);
-    Stages.whenDone(stage, (_, _) -> unanswered.remove(number));
-    if (hasFailed || closed.isDone()) {
+    CompletableFuture<T> stage = owed.add();
+    if (hasFailed || isResigning || closed.isDone()) {
       stage.completeExceptionally(new NotLeaderException(epoch, epoch));
     }
     return stage;
@@ -162,7 +154,7 @@ public final class QuorumStore implements SharedStore {
         _ -> {
           try {
             long lastOffset = node.append(leaderEpoch, records);
-            home.execute(() -> appended.add(new Appended(lastOffset, stage)));
+            home.execute(() -> owed.onAppended(lastOffset, stage));
           } catch (RuntimeException e) {
             home.execute(() -> stage.completeExceptionally(refusal(leaderEpoch, e)));
           }
@@ -268,6 +260,44 @@ public final class QuorumStore implements SharedStore {
     return leaderWatch.silentLeader();
   }
 
+  @Internal
+  @Override
+  public void resign() {
+    if (leaderId != member.nodeId() || hasFailed || node.isOnlyVoter()) {
+      return;
+    }
+    log.warn("Node {} resigns as the active controller, because its disk has stalled", leaderId);
+    int led = epoch;
+    isResigning = true;
+    thread.run(
+        _ -> {
+          node.resign(led);
+          home.execute(() -> isResigning = false);
+        });
+    lead(new LeaderAndEpoch(OptionalInt.empty(), led), Optional.empty());
+    owed.failAll(new NotLeaderException(epoch, epoch));
+  }
+
+  @Internal
+  @Override
+  public void lookForLeader() {
+    if (isDeaf()) {
+      survey.findLeader(
+          found -> {
+            if (isDeaf() && found.epoch() >= epoch && leaderId != member.nodeId()) {
+              leaderId = found.leaderId();
+              leader = found.leader();
+              onOtherLeader.run();
+            }
+          });
+    }
+  }
+
+  /** Whether the library would miss an election. */
+  private boolean isDeaf() {
+    return opened.isDone() && (hasFailed || thread.isStuck());
+  }
+
   /** Hands leadership over, if this node has it, and ends. */
   @Override
   public CompletionStage<Void> close() {
@@ -297,9 +327,7 @@ public final class QuorumStore implements SharedStore {
   private void endLibrary() {
     thread.close();
     node.peers().disconnect();
-    appended.clear();
-    List.copyOf(unanswered.values())
-        .forEach(stage -> stage.completeExceptionally(new NotLeaderException(epoch, epoch)));
+    owed.failAll(new NotLeaderException(epoch, epoch));
   }
 
   private final class PeerSigns implements Peers.Signs {
@@ -318,12 +346,9 @@ public final class QuorumStore implements SharedStore {
       return survey.isRival(other);
     }
 
-    /** One other node may have been set up wrongly; if all others say so, it is this one. */
     @Override
     public void onForeign(InetSocketAddress other) {
-      if (foreign.add(other)) {
-        Stages.onSuccess(survey.clusterOf(other), cluster -> tellOfForeign(other, cluster));
-      }
+      survey.onForeign(other, ownerFile(), opened);
     }
 
     /** Another leader is elected at once, and not after the time-out for machines that vanish. */
@@ -339,27 +364,14 @@ public final class QuorumStore implements SharedStore {
     return member.folder().resolveSibling("meta.properties");
   }
 
-  private void tellOfForeign(InetSocketAddress other, String cluster) {
-    String line =
-        "%s says cluster %s, and the controller at %s belongs to %s: correct %s, or give the node that is wrong an empty folder in log.dirs"
-            .formatted(
-                ownerFile(),
-                member.clusterId(),
-                QuorumSurvey.text(other),
-                cluster,
-                member.settings().voters().isEmpty()
-                    ? "controller.quorum.bootstrap.servers"
-                    : "controller.quorum.voters");
-    if (!foreign.containsAll(member.others())
-        || !opened.completeExceptionally(new MetadataStoreException(line))) {
-      log.warn(line);
-    }
-  }
-
   private void onFailure(Throwable failure) {
     hasFailed = true;
+    isResigning = false;
     status.onFailure();
-    leader = null;
+    if (!isBehind || leaderId == member.nodeId()) {
+      leaderId = NO_LEADER;
+      leader = null;
+    }
     onOtherLeader.run();
     Objects.requireNonNull(listener).onLeaderChanged(NO_LEADER, epoch);
     // A repair that breaks off begins anew.
@@ -388,16 +400,9 @@ public final class QuorumStore implements SharedStore {
 
   private void reopen() {
     hasFailed = false;
-    appended.clear();
+    owed.failAppends(new NotLeaderException(epoch, epoch));
     prepareLibrary();
     startLibrary();
-  }
-
-  /** Whoever waits for a commit can't know whether another leader completes it. */
-  private void fail(Throwable cause) {
-    List<Appended> waiting = List.copyOf(appended);
-    appended.clear();
-    waiting.forEach(it -> it.stage().completeExceptionally(cause));
   }
 
   /** Brings what the library tells from its thread to the home shard. */
@@ -433,10 +438,7 @@ public final class QuorumStore implements SharedStore {
             clocks.onRecord(batch.appendTimestamp());
             bytesSinceSnapshot += batch.sizeInBytes();
             Objects.requireNonNull(listener).onCommitted(batch.baseOffset(), batch.records());
-            while (!appended.isEmpty() && appended.peek().lastOffset() <= batch.lastOffset()) {
-              Appended done = appended.remove();
-              done.stage().complete(done.lastOffset());
-            }
+            owed.onCommitted(batch.lastOffset());
           });
     }
 
@@ -476,7 +478,7 @@ public final class QuorumStore implements SharedStore {
     }
     leaderId = newLeader.leaderId().orElse(NO_LEADER);
     if (newLeader.epoch() != epoch) {
-      fail(new NotLeaderException(epoch, newLeader.epoch()));
+      owed.failAppends(new NotLeaderException(epoch, newLeader.epoch()));
     }
     epoch = newLeader.epoch();
     if (leaderId != NO_LEADER) {

@@ -14,15 +14,19 @@ import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.message.DescribeQuorumRequest;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +41,7 @@ import org.slf4j.LoggerFactory;
 final class QuorumSurvey {
   private static final Logger log = LoggerFactory.getLogger(QuorumSurvey.class);
   private static final long INTERVAL_MS = 5_000;
+  private static final long SEARCH_PAUSE_NS = 50_000_000;
   private static final byte CONTROLLERS = 2;
 
   /** A restart is over before so many questions in a row have failed. */
@@ -49,6 +54,9 @@ final class QuorumSurvey {
   private final Map<InetSocketAddress, RequestChannel> channels = new LinkedHashMap<>();
   private final Map<InetSocketAddress, Integer> failures = new HashMap<>();
   private Set<InetSocketAddress> rivals = Set.of();
+  private final Set<InetSocketAddress> foreign = new HashSet<>();
+  private final Set<InetSocketAddress> searched = new HashSet<>();
+  private long nextSearchNs;
   private boolean hasToldOfRivals;
 
   /**
@@ -57,14 +65,19 @@ final class QuorumSurvey {
    * @param voters their ids, each with that of its directory
    * @param addresses where they listen
    */
-  private record Quorum(
-      InetSocketAddress leader, List<String> voters, List<InetSocketAddress> addresses) {}
+  record Quorum(
+      InetSocketAddress leader,
+      int leaderId,
+      int epoch,
+      List<String> voters,
+      List<InetSocketAddress> addresses) {}
 
   QuorumSurvey(Shard home, Transport transport, QuorumMember member) {
     this.home = home;
     this.tasks = new Tasks(home);
     this.transport = transport;
     this.member = member;
+    this.nextSearchNs = home.clock().monotonicNs();
   }
 
   /** Fails with {@link MetadataStoreException} if a broker can't know which quorum to follow. */
@@ -91,6 +104,52 @@ final class QuorumSurvey {
         "quorum survey",
         INTERVAL_MS,
         () -> askAll().thenAccept(it -> conclude(it, followed.get())));
+  }
+
+  /** Tells of each other controller that leads now. Asks none that has yet to respond. */
+  void findLeader(Consumer<Quorum> found) {
+    if (home.clock().monotonicNs() - nextSearchNs >= 0) {
+      nextSearchNs = home.clock().monotonicNs() + SEARCH_PAUSE_NS;
+      for (InetSocketAddress other : member.others()) {
+        if (!isRival(other) && searched.add(other)) {
+          Stages.onSuccess(
+              ask(other),
+              led -> {
+                searched.remove(other);
+                led.ifPresent(found);
+              });
+        }
+      }
+    }
+  }
+
+  /**
+   * A controller belongs to another cluster. It may have been set up wrongly; if all others say so,
+   * it is this node, and its start fails.
+   */
+  void onForeign(InetSocketAddress other, Path ownerFile, CompletableFuture<Void> start) {
+    if (foreign.add(other)) {
+      Stages.onSuccess(
+          clusterOf(other), cluster -> tellOfForeign(other, cluster, ownerFile, start));
+    }
+  }
+
+  private void tellOfForeign(
+      InetSocketAddress other, String cluster, Path ownerFile, CompletableFuture<Void> start) {
+    String line =
+        "%s says cluster %s, and the controller at %s belongs to %s: correct %s, or give the node that is wrong an empty folder in log.dirs"
+            .formatted(
+                ownerFile,
+                member.clusterId(),
+                text(other),
+                cluster,
+                member.settings().voters().isEmpty()
+                    ? "controller.quorum.bootstrap.servers"
+                    : "controller.quorum.voters");
+    if (!foreign.containsAll(member.others())
+        || !start.completeExceptionally(new MetadataStoreException(line))) {
+      log.warn(line);
+    }
   }
 
   /** Whether a controller belongs to another quorum than the one that this node follows. */
@@ -165,7 +224,7 @@ final class QuorumSurvey {
   }
 
   /** The id of a controller's cluster, for the operator. */
-  CompletionStage<String> clusterOf(InetSocketAddress controller) {
+  private CompletionStage<String> clusterOf(InetSocketAddress controller) {
     return channelTo(controller)
         .ask(
             new DescribeClusterRequest().endpointType(CONTROLLERS),
@@ -207,9 +266,12 @@ final class QuorumSurvey {
         answer.nodes().stream()
             .flatMap(node -> node.listeners().stream())
             .map(it -> InetSocketAddress.createUnresolved(it.host(), it.port()));
-    return voters.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Quorum(asked, voters, Stream.concat(Stream.of(asked), told).toList()));
+    if (voters.isEmpty()) {
+      return Optional.empty();
+    }
+    var led = answer.topics().getFirst().partitions().getFirst();
+    List<InetSocketAddress> addresses = Stream.concat(Stream.of(asked), told).toList();
+    return Optional.of(new Quorum(asked, led.leaderId(), led.leaderEpoch(), voters, addresses));
   }
 
   static String text(InetSocketAddress address) {

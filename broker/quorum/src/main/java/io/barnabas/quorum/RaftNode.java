@@ -4,7 +4,6 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.QuorumSettings;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -56,7 +56,7 @@ import org.jspecify.annotations.Nullable;
 /** This node's copy of Kafka's Raft client, with its log. To be used on its thread. */
 final class RaftNode implements RaftThread.Pollable {
   /** As long as Kafka's brokers hold a fetch back. */
-  private static final int FETCH_MAX_WAIT_MS = 500;
+  static final int FETCH_MAX_WAIT_MS = 500;
 
   /** As with Kafka's defaults. With fewer, a quiet leader would be taken for a dead one. */
   private static final int FETCHES_PER_TIMEOUT = 4;
@@ -77,9 +77,6 @@ final class RaftNode implements RaftThread.Pollable {
   /** An election that fails may have failed for another voter's slow disk: the next allows more. */
   private static final long WRITE_MS_PER_FAILED_ELECTION = 500;
 
-  /** Time enough for the others to replace a leader that is gone. */
-  private static final int FETCH_TIMEOUTS_PER_SUCCESSION = 4;
-
   /** How long a voter's removal waits for an election, and how often it looks. */
   private static final long ELECTION_PATIENCE_MS = 10_000;
 
@@ -93,6 +90,7 @@ final class RaftNode implements RaftThread.Pollable {
   private final int seed;
   private final Sink sink;
   private final CommitListener committed;
+  private final LeaderClaims claims;
   private @Nullable DiskRaftLog log;
   private @Nullable KafkaRaftClient<Message> client;
   private @Nullable RepairGuard guard;
@@ -111,12 +109,7 @@ final class RaftNode implements RaftThread.Pollable {
   private boolean isCaughtUp;
   private int epochGivenUp = -1;
   private volatile short kraftVersion;
-
-  /** An epoch that others say this node leads, and when they said so first and last. */
-  private int claimedEpoch = -1;
-
-  private long firstClaimMs;
-  private long lastClaimMs;
+  private volatile boolean isOnlyVoter = true;
 
   /** Takes what was committed, and the news that this is all there was at the start. */
   interface Sink extends CommitListener.Sink {
@@ -142,6 +135,7 @@ final class RaftNode implements RaftThread.Pollable {
     this.seed = seed;
     this.sink = sink;
     this.committed = new CommitListener(sink);
+    this.claims = new LeaderClaims(member, time);
   }
 
   Peers peers() {
@@ -154,7 +148,8 @@ final class RaftNode implements RaftThread.Pollable {
     log = opened;
     opened.reportEndTo(repair);
     peers.withholdVoteRequestsWhile(repair::isUnderWay);
-    peers.admitLeadersBy(this::admitsLeader);
+    peers.admitLeadersBy(
+        (leader, epoch) -> claims.admits(leader, epoch, client().leaderAndEpoch()));
     endAtStart = repair.acknowledgedEnd().offset();
     QuorumSettings settings = member.settings();
     Endpoints endpoints =
@@ -234,7 +229,7 @@ final class RaftNode implements RaftThread.Pollable {
   public void poll() {
     long writes = guard().file().writes();
     long startMs = time.milliseconds();
-    requireNoOtherSelf();
+    claims.requireNoOtherSelf();
     client().poll();
     long nowMs = time.milliseconds();
     int epoch = client().leaderAndEpoch().epoch();
@@ -257,34 +252,6 @@ final class RaftNode implements RaftThread.Pollable {
     peers.flush();
   }
 
-  /**
-   * The library fails if it is named as the leader of an epoch that it does not lead. A leader that
-   * has lost its metadata log hears that until the others have elected its successor.
-   */
-  private boolean admitsLeader(int leader, int epoch) {
-    LeaderAndEpoch known = client().leaderAndEpoch();
-    if (leader != member.nodeId()
-        || epoch < known.epoch()
-        || (epoch == known.epoch() && known.isLeader(leader))) {
-      return true;
-    }
-    lastClaimMs = time.milliseconds();
-    if (epoch > claimedEpoch) {
-      claimedEpoch = epoch;
-      firstClaimMs = lastClaimMs;
-    }
-    return false;
-  }
-
-  private void requireNoOtherSelf() {
-    long patienceMs = (long) FETCH_TIMEOUTS_PER_SUCCESSION * member.settings().fetchTimeoutMs();
-    if (lastClaimMs - firstClaimMs > patienceMs) {
-      throw new MetadataStoreException(
-          "Other controllers name node %d as their leader, which this process is not: another has the same node.id, or %s has lost data"
-              .formatted(member.nodeId(), member.folder()));
-    }
-  }
-
   @Override
   public boolean isRunning() {
     return client().isRunning();
@@ -298,7 +265,8 @@ final class RaftNode implements RaftThread.Pollable {
       toldAddress.ifPresent(address -> sink.onLeaderAddress(client().leaderAndEpoch(), address));
     }
     LogRepair repair = guard().repair();
-    repair.noteReplicated(!RaftAccess.isOnlyVoter(client()));
+    isOnlyVoter = RaftAccess.isOnlyVoter(client());
+    repair.noteReplicated(!isOnlyVoter);
     if (!isCaughtUp && !repair.isUnderWay() && committed.nextOffset() >= offsetToCatchUpWith()) {
       isCaughtUp = true;
       sink.onCaughtUp();
@@ -347,6 +315,20 @@ final class RaftNode implements RaftThread.Pollable {
       epochGivenUp = epoch;
       suspectLeader();
     }
+  }
+
+  /** The library tells the other voters at once, and writes nothing for that. */
+  void resign(int epoch) {
+    if (client()
+        .leaderAndEpoch()
+        .equals(new LeaderAndEpoch(OptionalInt.of(member.nodeId()), epoch))) {
+      client().resign(epoch);
+    }
+  }
+
+  /** Any thread. */
+  boolean isOnlyVoter() {
+    return isOnlyVoter;
   }
 
   /** Stands for election in its turn, unless the leader answers before. */

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * wakes it when the library wants to be polled again.
  */
 final class RaftThread {
+  private static final long STUCK_NS = 50_000_000;
   private final Shard home;
   private final Inbox inbox;
   private final Expirations expirations;
@@ -29,6 +30,9 @@ final class RaftThread {
 
   /** Closed by the first failure too: later ones only follow from that. */
   private final Tasks tasks;
+
+  private int unfinished;
+  private long progressNs;
 
   /** Of the lane's thread. */
   private @Nullable Pollable client;
@@ -69,9 +73,14 @@ final class RaftThread {
 
   /** Has something done on the thread. To be called on the home shard. */
   void run(Work work) {
+    if (unfinished++ == 0) {
+      progressNs = home.clock().monotonicNs();
+    }
     Stages.whenDone(
         lane.submit(home, work),
         (waitMs, failure) -> {
+          unfinished--;
+          progressNs = home.clock().monotonicNs();
           if (failure == null) {
             nextPoll.runIn(waitMs);
           } else if (!tasks.isClosed()) {
@@ -79,6 +88,11 @@ final class RaftThread {
             onFailure.accept(failure);
           }
         });
+  }
+
+  /** Whether the thread has waited for its disk for a while. To be called on the home shard. */
+  boolean isStuck() {
+    return unfinished > 0 && home.clock().monotonicNs() - progressNs > STUCK_NS;
   }
 
   /** Polls this from now on. To be called by work of this thread. */

@@ -17,6 +17,12 @@ public interface OutboundConnection {
    */
   void close();
 
+  /** A counter that grows whenever bytes arrive, also those of a frame that is not yet whole. */
+  @Internal
+  default long reads() {
+    return 0;
+  }
+
   /** Hears what comes back over one connection. All calls come on its shard, none in another. */
   interface AnswerHandler {
     /** One whole frame; frames come in the order of the requests. */

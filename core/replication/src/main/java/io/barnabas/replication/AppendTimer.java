@@ -2,6 +2,7 @@ package io.barnabas.replication;
 
 import io.barnabas.log.PartitionLog;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Times a replica's appends, one at a time, and reports slow writes. Confined to one shard. */
 final class AppendTimer {
@@ -12,6 +13,9 @@ final class AppendTimer {
 
   private long sinceNs;
 
+  /** The log, while {@link LateWrites} checks this timer. */
+  private @Nullable PartitionLog watched;
+
   AppendTimer(ReplicaWorld world) {
     this.world = world;
   }
@@ -21,15 +25,36 @@ final class AppendTimer {
     if (offset < 0 && log.logEndOffset() > log.writtenOffset()) {
       offset = log.logEndOffset();
       sinceNs = world.shard().clock().monotonicNs();
+      if (watched == null
+          && world.inSyncChanges().lateWritesOn(world.shard()) instanceof LateWrites late) {
+        watched = log;
+        late.add(this);
+      }
     }
+  }
+
+  /** Reports a write that is slow already. Returns whether to check again. */
+  boolean check(long nowNs) {
+    long tookMs = TimeUnit.NANOSECONDS.toMillis(nowNs - sinceNs);
+    if (offset < 0) {
+      watched = null;
+    } else if (watched != null && InSyncChanges.isSlow(tookMs)) {
+      world.inSyncChanges().onSlowWrite(watched.identity().directory(), tookMs);
+      watched = null;
+    }
+    return watched != null;
   }
 
   void onWritten(PartitionLog log, long writtenOffset) {
     if (offset >= 0 && writtenOffset >= Math.min(offset, log.logEndOffset())) {
       offset = -1;
-      long tookNs = world.shard().clock().monotonicNs() - sinceNs;
-      if (InSyncChanges.isSlow(TimeUnit.NANOSECONDS.toMillis(tookNs))) {
-        world.inSyncChanges().onSlowWrite(log.identity().directory());
+      long tookMs = TimeUnit.NANOSECONDS.toMillis(world.shard().clock().monotonicNs() - sinceNs);
+      if (tookMs >= LateWrites.NOTABLE_MS) {
+        world.inSyncChanges().onSlowWrite(log.identity().directory(), tookMs);
+      }
+      // An append that came meanwhile may be the last before a stall.
+      if (log.logEndOffset() > writtenOffset) {
+        onAppend(log);
       }
     }
   }

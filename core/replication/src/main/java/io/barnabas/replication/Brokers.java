@@ -44,6 +44,10 @@ public interface Brokers {
     return new RequestChannel(shard, transport, address, settings, () -> identityOf(brokerId));
   }
 
+  /** A leader has stopped responding to this broker's fetches, or responds again. */
+  @Internal
+  default void onLeaderReachable(int brokerId, boolean isReachable) {}
+
   /** A name is looked up when a connection is made. */
   @Internal
   static InetSocketAddress address(String host, int port) {

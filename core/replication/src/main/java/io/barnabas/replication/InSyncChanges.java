@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the controller for a leader whose in-sync set has to change (KIP-497). */
 public interface InSyncChanges {
+
   /**
    * Asks for another set. Completes on the asker's shard with what is in force then; fails with
    * {@link RefusedException} as AlterPartition does. Where the controller can't be reached the
@@ -38,12 +40,21 @@ public interface InSyncChanges {
   /** Whether a write or a sync counts as slow. */
   @Internal
   static boolean isSlow(long tookMs) {
-    return tookMs >= 200;
+    return tookMs >= LateWrites.SLOW_MS;
   }
 
-  /** A replica's write was slow. If its disk is, the replica may have to leave the set. */
+  /**
+   * A replica's write has taken {@link LateWrites#NOTABLE_MS} or more, and may still be under way.
+   * If its disk is the cause, the replica may have to leave the set.
+   */
   @Internal
-  default void onSlowWrite(Path directory) {}
+  default void onSlowWrite(Path directory, long tookMs) {}
+
+  /** Null if nobody could take over from a stalled disk. */
+  @Internal
+  default @Nullable LateWrites lateWritesOn(Shard shard) {
+    return null;
+  }
 
   /** Whether any write of this broker was slow in the last few seconds. */
   @Internal

@@ -78,6 +78,9 @@ final class InSyncReplicas {
   /** Takes over what the metadata says, if it is news. */
   void update(Assignment next) {
     if (next.partitionEpoch() > known.partitionEpoch()) {
+      // One that the controller has removed must not hold the high watermark back for the maximum
+      // lag.
+      followers.keySet().removeIf(it -> isInSync(it) && !next.isr().contains(it));
       known = next;
       proposed = null;
       noteFollowers();

@@ -1,9 +1,11 @@
 package io.barnabas.replication;
 
+import io.barnabas.environment.task.EarlyVerdict;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * to the partition's shard.
  */
 final class LeaderIsolation {
-  private static final long FOLLOWER_SILENCE_NS = 1_500_000_000;
+  private static final long FOLLOWER_SILENCE_MS = 1_500;
 
   /**
    * A load that saturates this disk also delays the followers' fetches and the controller's
    * commits. This is Kafka's session timeout.
    */
-  private static final long SILENCE_UNDER_LOAD_NS = 9_000_000_000L;
+  private static final long FULL_SILENCE_MS = 9_000;
 
   private static final long CHECK_MS = 250;
 
@@ -32,8 +34,8 @@ final class LeaderIsolation {
   /** The periodic check. Null unless appends are waiting, so an idle partition has no task. */
   private @Nullable Task watch;
 
-  /** Grows with each false alarm, so that slow links or disks do not keep causing rejections. */
-  private long allowedSilenceNs = FOLLOWER_SILENCE_NS;
+  /** Null until the first false alarm, because each partition has an instance. */
+  private @Nullable EarlyVerdict verdict;
 
   private boolean isAlarmed;
   private boolean isDeposed;
@@ -61,7 +63,10 @@ final class LeaderIsolation {
     if (timeNs > heardNs) {
       if (isAlarmed) {
         isAlarmed = false;
-        allowedSilenceNs = 2 * (timeNs - heardNs);
+        if (verdict == null) {
+          verdict = new EarlyVerdict(world.shard().clock(), FOLLOWER_SILENCE_MS, FULL_SILENCE_MS);
+        }
+        verdict.onRecovery(TimeUnit.NANOSECONDS.toMillis(timeNs - heardNs));
       }
       heardNs = timeNs;
     }
@@ -71,14 +76,14 @@ final class LeaderIsolation {
   private boolean areFollowersSilent() {
     long nowNs = world.shard().clock().monotonicNs();
     onHeard(followers.activeNs(nowNs));
-    return nowNs - heardNs
-        > Math.max(
-            allowedSilenceNs, world.inSyncChanges().hasSlowWrites() ? SILENCE_UNDER_LOAD_NS : 0);
+    long earlyMs = verdict == null ? FOLLOWER_SILENCE_MS : verdict.timeoutMs();
+    long allowedMs = world.inSyncChanges().hasSlowWrites() ? FULL_SILENCE_MS : earlyMs;
+    return nowNs - heardNs > TimeUnit.MILLISECONDS.toNanos(allowedMs);
   }
 
   /** Makes the leader count as isolated from now on, even if it still has contact. */
   void onDeposed() {
-    isDeposed = true;
+    if (!isDeposed) { isDeposed = true; check(); }
   }
 
   /** If no other in-sync replica can be running, the leader has no successor and keeps serving. */

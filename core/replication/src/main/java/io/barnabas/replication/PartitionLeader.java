@@ -430,6 +430,12 @@ public final class PartitionLeader implements Role {
     signal();
   }
 
+  /** Up to where all followers in sync have the log on disk, written here or not; 0 without any. */
+  @Internal
+  public long followersEndOffset() {
+    return inSync.size() > 1 ? inSync.commonEnd(log().logEndOffset()) : 0;
+  }
+
   /** Tells the waiting consumers if this leader is isolated. Else only a request finds that out. */
   @Internal
   public void checkIsolation() {

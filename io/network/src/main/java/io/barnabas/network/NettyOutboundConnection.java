@@ -7,6 +7,7 @@ import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.OutboundConnection.AnswerHandler;
 import io.barnabas.environment.OutboundConnection.LentFrame;
 import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.task.Stages;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -54,6 +55,8 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
   private boolean established;
   private boolean closed;
   private boolean awaitsTurnEnd;
+  private long reads;
+  private volatile boolean isAddressCurrent = true;
   private @Nullable IOException reason;
 
   NettyOutboundConnection(Channel channel, ShardConnections siblings, AnswerHandler handler) {
@@ -69,11 +72,11 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
   }
 
   /** Connects, after a look-up of the host's name where there is one. */
-  void open(InetSocketAddress address) {
+  void open(InetSocketAddress address, HostAddresses hosts) {
     if (address.isUnresolved()) {
       Thread.ofVirtual()
-          .name("look-up of " + address.getHostString())
-          .start(() -> Defects.guard(() -> lookUp(address)));
+          .name("connection to " + address.getHostString())
+          .start(() -> Defects.guard(() -> lookUp(address, hosts)));
     } else {
       siblings.shard().execute(() -> register(address));
     }
@@ -83,19 +86,25 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
    * Blocks, so it has a thread of its own. An address that a host has left often drops packets, so
    * the attempt ends when the name moves on, and not only at its timeout.
    */
-  private void lookUp(InetSocketAddress address) {
+  private void lookUp(InetSocketAddress address, HostAddresses hosts) {
+    String host = address.getHostString();
     try {
-      InetAddress found = InetAddress.getByName(address.getHostString());
-      onShard(() -> register(new InetSocketAddress(found, address.getPort())));
+      HostAddresses.Address found = hosts.resolve(host);
+      isAddressCurrent = found.isCurrent();
+      onShard(() -> register(new InetSocketAddress(found.address(), address.getPort())));
       while (!settled.await(LOOK_UP_AGAIN_MS, TimeUnit.MILLISECONDS)
           && !siblings.shard().loop().isShuttingDown()) {
-        if (!List.of(InetAddress.getAllByName(address.getHostString())).contains(found)) {
-          throw new UnknownHostException(
-              address.getHostString() + " no longer resolves to " + found.getHostAddress());
-        }
+        Stages.onSuccess(hosts.current(host), all -> endIfMoved(host, found.address(), all));
       }
     } catch (UnknownHostException | InterruptedException e) {
       onShard(() -> endAttempt(asIo(e)));
+    }
+  }
+
+  private void endIfMoved(String host, InetAddress tried, List<InetAddress> current) {
+    if (!current.contains(tried)) {
+      String reason = host + " no longer resolves to " + tried.getHostAddress();
+      onShard(() -> endAttempt(new UnknownHostException(reason)));
     }
   }
 
@@ -132,7 +141,9 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
       early.forEach(this::send);
       early.clear();
     } else {
-      end(asIo(connected.cause()));
+      IOException cause = asIo(connected.cause());
+      // A refusal proves a process dead only at its current address.
+      end(isAddressCurrent ? cause : new IOException(cause.getMessage() + ", and DNS has failed"));
     }
   }
 
@@ -181,11 +192,17 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
   public void channelRead(ChannelHandlerContext context, Object buffer) {
     // What was read is in the reader's memory, which has an owner of its own.
     ReferenceCountUtil.release(buffer);
+    reads++;
     try {
       readFrames();
     } catch (InvalidFrameException e) {
       end(new IOException("This is not a Kafka listener, or it needs TLS", e));
     }
+  }
+
+  @Override
+  public long reads() {
+    return reads;
   }
 
   private void readFrames() throws InvalidFrameException {

@@ -22,6 +22,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ServerChannel;
 import io.netty.util.concurrent.Future;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,7 @@ public final class NettyTransport implements TlsCapableTransport {
   private final Admission admission;
   private final ResponseMemory responses;
   private final PeerLogLimit logLimit = new PeerLogLimit();
+  private final HostAddresses hosts = new HostAddresses(InetAddress::getAllByName);
 
   /** A transport whose connections live on these shards. */
   public NettyTransport(
@@ -201,7 +203,7 @@ public final class NettyTransport implements TlsCapableTransport {
     channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
     channel.config().setAllocator(allocator);
     layer.connect(channel, address, connection.reader(), connection);
-    connection.open(address);
+    connection.open(address, hosts);
     return connection;
   }
 

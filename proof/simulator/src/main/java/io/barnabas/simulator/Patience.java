@@ -1,5 +1,6 @@
 package io.barnabas.simulator;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import java.util.Optional;
@@ -37,9 +38,15 @@ public final class Patience {
       if (world.nowNs() > endNs) {
         throw new Violation(otherwise.get());
       }
-      world.runFor(POLL_NS);
-      watch.check();
+      pass(POLL_NS);
     }
+  }
+
+  /** Lets exactly so much time pass. */
+  @Internal
+  public void pass(long durationNs) {
+    world.runFor(durationNs);
+    watch.check();
   }
 
   /** Polls until a check has nothing to complain of. */

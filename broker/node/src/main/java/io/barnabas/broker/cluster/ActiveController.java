@@ -26,7 +26,11 @@ import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.NodeIdentity;
 import io.barnabas.protocol.channel.RequestChannel;
+import io.barnabas.protocol.message.AllocateProducerIdsRequest;
+import io.barnabas.protocol.message.AlterPartitionRequest;
+import io.barnabas.protocol.message.AssignReplicasToDirsRequest;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
+import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import io.barnabas.protocol.message.EnvelopeResponse;
 import io.barnabas.quorum.QuorumMember;
 import io.barnabas.quorum.QuorumStore;
@@ -74,10 +78,7 @@ public final class ActiveController implements ControllerLink {
   private final BrokerSessions sessions;
   private final SharedStore store;
 
-  /**
-   * To the active controller. Responses come in order, so heartbeats have a connection of their
-   * own.
-   */
+  /** To the active controller. Responses come in order, so each kind has its own connection. */
   private final Map<Traffic, RequestChannel> channels = new EnumMap<>(Traffic.class);
 
   private @Nullable Followed followed;
@@ -86,8 +87,29 @@ public final class ActiveController implements ControllerLink {
   private record Followed(int node, InetSocketAddress address) {}
 
   private enum Traffic {
-    HEARTBEATS,
-    COMMANDS
+    HEARTBEATS(0),
+    /** A broker's own requests, which may be repeated. The controller writes before it responds. */
+    REPORTS(500),
+    /** Requests of clients, whose result a repetition could change. */
+    COMMANDS(PATIENCE_MS);
+
+    final long waitMs;
+
+    Traffic(long waitMs) {
+      this.waitMs = waitMs;
+    }
+
+    static Traffic of(Message request) {
+      return switch (request) {
+        case BrokerHeartbeatRequest _ -> HEARTBEATS;
+        case AlterPartitionRequest _,
+            AssignReplicasToDirsRequest _,
+            AllocateProducerIdsRequest _,
+            BrokerRegistrationRequest _ ->
+            REPORTS;
+        default -> COMMANDS;
+      };
+    }
   }
 
   /**
@@ -299,8 +321,21 @@ public final class ActiveController implements ControllerLink {
   /** As Kafka's brokers do, it asks again where an answer was lost. */
   private <R> CompletionStage<R> untilAnswered(Supplier<CompletionStage<R>> question) {
     return tasks
-        .retry("controller request", RETRY, PATIENCE_MS, ActiveController::isUnreachable, question)
+        .retry("controller request", RETRY, PATIENCE_MS, this::retries, question)
         .exceptionallyCompose(recovery(last -> CompletableFuture.failedStage(told(last))));
+  }
+
+  private boolean retries(Throwable cause) {
+    if (isUnreachable(cause)) {
+      store.lookForLeader();
+    }
+    return isUnreachable(cause);
+  }
+
+  @Internal
+  @Override
+  public void onDiskStalled() {
+    store.resign();
   }
 
   private static Throwable told(Throwable last) {
@@ -337,15 +372,19 @@ public final class ActiveController implements ControllerLink {
 
   private RequestChannel channelTo(InetSocketAddress address, Message request) {
     leaveFormerLeader();
-    return channels.computeIfAbsent(
-        request instanceof BrokerHeartbeatRequest ? Traffic.HEARTBEATS : Traffic.COMMANDS,
-        _ ->
-            new RequestChannel(
-                home,
-                transport,
-                address,
-                ChannelSettings.of(SharedStore.CLIENT_ID),
-                () -> new NodeIdentity(own.image().clusterId(), store.leaderId())));
+    return channels.computeIfAbsent(Traffic.of(request), traffic -> newChannel(address, traffic));
+  }
+
+  private RequestChannel newChannel(InetSocketAddress address, Traffic traffic) {
+    long maxMs =
+        traffic == Traffic.HEARTBEATS ? config.cluster().sessionTimeoutMs() / 2 : PATIENCE_MS;
+    return new RequestChannel(
+            home,
+            transport,
+            address,
+            ChannelSettings.of(SharedStore.CLIENT_ID),
+            () -> new NodeIdentity(own.image().clusterId(), store.leaderId()))
+        .reconnectWhenSilent(traffic.waitMs, maxMs, _ -> store.lookForLeader());
   }
 
   @Override

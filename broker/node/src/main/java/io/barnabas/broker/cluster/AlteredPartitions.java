@@ -4,54 +4,27 @@ import io.barnabas.broker.storage.SlowDisks;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.metadata.controller.Command;
-import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.RefusedException;
-import io.barnabas.protocol.message.AlterPartitionRequest;
-import io.barnabas.protocol.message.AlterPartitionRequest.BrokerState;
-import io.barnabas.protocol.message.AlterPartitionResponse;
 import io.barnabas.replication.InSyncChanges;
+import io.barnabas.replication.LateWrites;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Asks the controller for other in-sync sets, by AlterPartition. Any shard may ask. */
+/**
+ * Connects a broker's leaders with the controller, and with what the broker knows of its health.
+ * Any shard may ask.
+ */
 record AlteredPartitions(
-    int nodeId,
+    IsrProposals proposals,
     Heartbeats heartbeats,
     StoppedPeers peers,
     ControllerClient controller,
-    LongAdder failures,
     Supplier<SlowDisks> disks)
     implements InSyncChanges {
   @Override
   public CompletionStage<Decision> propose(Shard asker, Proposal proposal) {
-    AlterPartitionRequest.PartitionData partition =
-        new AlterPartitionRequest.PartitionData()
-            .partitionIndex(proposal.partition())
-            .leaderEpoch(proposal.leaderEpoch())
-            .partitionEpoch(proposal.partitionEpoch())
-            .newIsrWithEpochs(
-                proposal.isr().stream()
-                    .map(
-                        it ->
-                            new BrokerState().brokerId(it.brokerId()).brokerEpoch(it.brokerEpoch()))
-                    .toList());
-    AlterPartitionRequest request =
-        new AlterPartitionRequest()
-            .brokerId(nodeId)
-            .brokerEpoch(heartbeats.epoch())
-            .topics(
-                List.of(
-                    new AlterPartitionRequest.TopicData()
-                        .topicId(proposal.topicId())
-                        .partitions(List.of(partition))));
-    return controller
-        .submit(asker, new Command.AlterPartition(request))
-        .thenApply(AlteredPartitions::decision)
-        .whenComplete((_, failure) -> failures.add(failure == null ? 0 : 1));
+    return proposals.submit(asker, proposal);
   }
 
   @Override
@@ -75,29 +48,17 @@ record AlteredPartitions(
   }
 
   @Override
-  public void onSlowWrite(Path directory) {
-    disks.get().onSlowWrite(directory);
+  public void onSlowWrite(Path directory, long tookMs) {
+    disks.get().onSlowWrite(directory, tookMs);
+  }
+
+  @Override
+  public @Nullable LateWrites lateWritesOn(Shard shard) {
+    return disks.get().lateWritesOn(shard);
   }
 
   @Override
   public boolean hasSlowWrites() {
     return disks.get().hasSlowWrites();
-  }
-
-  private static Decision decision(AlterPartitionResponse answer) {
-    require(answer.errorCode());
-    AlterPartitionResponse.PartitionData partition =
-        answer.topics().getFirst().partitions().getFirst();
-    require(partition.errorCode());
-    return new Decision(partition.leaderEpoch(), partition.partitionEpoch(), partition.isr());
-  }
-
-  private static void require(short errorCode) {
-    ErrorCode error = ErrorCode.forCode(errorCode);
-    if (error != ErrorCode.NONE) {
-      throw new RefusedException(
-          error == null ? ErrorCode.UNKNOWN_SERVER_ERROR : error,
-          "the controller rejected the ISR change: " + error);
-    }
   }
 }

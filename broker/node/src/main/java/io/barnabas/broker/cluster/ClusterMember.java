@@ -29,10 +29,7 @@ import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.config.StorageConfig;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.controller.ControllerLink;
-import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.image.ConfigResource;
-import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.session.BrokerProbe;
 import io.barnabas.metadata.store.LocalMetadataStore;
 import io.barnabas.protocol.primitive.Uuid;
@@ -47,7 +44,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -71,12 +67,13 @@ public final class ClusterMember {
   private final ControllerLink controller;
   private final ControllerClient client;
   private final Heartbeats heartbeats;
+  private final SilentPeers silentPeers;
   private final LocalPartitions local;
   private final NodeFeatures features = new NodeFeatures();
   private final DirectoryReports directories;
   private final SlowDisks slowDisks;
   private final AbsentDirectories absent;
-  private final LongAdder failedIsrUpdates = new LongAdder();
+  private final IsrProposals proposals;
 
   /** The way by which other nodes reach this one's controller. */
   public interface Door {
@@ -115,21 +112,25 @@ public final class ClusterMember {
     this.home = shards.getFirst();
     this.logDirs = logDirs;
     this.controller = controller(config, home, network, logDirs, address);
-    this.heartbeats = new Heartbeats(home, controller, config);
+    BrokerProbe probe = new BrokerProbe(home, network.toBrokers(), config.interBrokerListener());
+    this.silentPeers = new SilentPeers(home, controller::image, probe);
+    this.heartbeats = new Heartbeats(home, controller, config, silentPeers);
     this.client = new ControllerClient(home, controller);
+    this.proposals = new IsrProposals(home, config.nodeId(), heartbeats, client);
     StoppedPeers peers =
         new StoppedPeers(
-            home,
-            heartbeats,
-            () -> image().get(),
-            new BrokerProbe(home, network.toBrokers(), config.interBrokerListener()),
-            client.referrals()::withdraw);
+            home, heartbeats, () -> image().get(), probe, client.referrals()::withdraw);
     InSyncChanges inSyncChanges =
-        new AlteredPartitions(
-            config.nodeId(), heartbeats, peers, client, failedIsrUpdates, this::slowDisks);
+        new AlteredPartitions(proposals, heartbeats, peers, client, this::slowDisks);
     this.local =
         new LocalPartitions(
-            config, shards, network.toBrokers(), logDirs, inSyncChanges, _ -> heartbeats.epoch());
+            config,
+            shards,
+            network.toBrokers(),
+            logDirs,
+            inSyncChanges,
+            _ -> heartbeats.epoch(),
+            silentPeers::onFetcherNews);
     this.absent =
         new AbsentDirectories(
             home,
@@ -277,28 +278,9 @@ public final class ClusterMember {
 
   /** Cordons come first, since the same image may bring new partitions. */
   private void host() {
-    cordon(controller.image());
-    controller.addListener(
-        (before, after, _) -> {
-          ConfigResource self = ConfigResource.ofBroker(config.nodeId());
-          if (!before.configs(self).equals(after.configs(self))
-              || !before.features().equals(after.features())) {
-            cordon(after);
-          }
-        });
+    new Cordons(config, logDirs, heartbeats).follow(controller);
     controller.addListener((_, _, _) -> client.referrals().expire());
     controller.addListener(local.host(controller.image(), features));
-  }
-
-  private void cordon(ClusterImage image) {
-    StorageConfig storage = EffectiveConfig.of(config, image).storage();
-    storage.cordonFault().ifPresent(log::warn);
-    if (MetadataVersion.V4_3_IV0.isReachedBy(image)) {
-      logDirs.cordon(storage.cordonedLogDirs());
-      heartbeats.reportCordoned(logDirs.cordonedIds());
-    } else if (!storage.cordonedLogDirs().isEmpty()) {
-      log.warn("cordoned.log.dirs has no effect until metadata.version is 4.3-IV0 or later");
-    }
   }
 
   private StrayLogs strays(ClusterImage image) {
@@ -365,7 +347,7 @@ public final class ClusterMember {
             epoch -> {
               if (!config.cluster().isAlone()) {
                 directories.start(epoch, () -> identity.describe(advertised, run));
-                heartbeats.whileOverdue(local.partitions()::checkIsolation);
+                heartbeats.watch(local.partitions()::checkIsolation, client.referrals()::withdraw);
               }
               return heartbeats.start(epoch, directories::failed);
             })
@@ -403,7 +385,7 @@ public final class ClusterMember {
 
   /** How many AlterPartition requests have failed. Any thread. */
   public long failedIsrUpdates() {
-    return failedIsrUpdates.sum();
+    return proposals.failures();
   }
 
   @Internal
@@ -460,6 +442,7 @@ public final class ClusterMember {
   public CompletionStage<Void> stop() {
     features.stop();
     heartbeats.end();
+    silentPeers.close();
     directories.close();
     slowDisks.close();
     return absent.close().thenCompose(_ -> closeDirectories());

@@ -2,6 +2,7 @@ package io.barnabas.broker.cluster;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.EarlyVerdict;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
@@ -48,12 +49,17 @@ final class Heartbeats {
   private final ControllerLink controller;
   private final int nodeId;
   private final long intervalMs;
-  private final long sessionNs;
+  private final EarlyVerdict isolation;
+  private final @Nullable SilentPeers peers;
   private final boolean isLocal;
   private final CompletableFuture<Void> inService = new CompletableFuture<>();
   private final CompletableFuture<Void> left = new CompletableFuture<>();
   private volatile long epoch = -1;
   private volatile long takenNs;
+  private volatile boolean isOverdue;
+  private long checkDueNs;
+  private long soonMs = SOON_MS;
+  private Runnable onContact = () -> {};
   private Supplier<List<Uuid>> failedDirectories = List::of;
 
   /** Null until one is cordoned: other values make a record that older nodes cannot read. */
@@ -63,13 +69,16 @@ final class Heartbeats {
   private boolean isFailing;
   private boolean isReplaced;
 
-  Heartbeats(Shard home, ControllerLink controller, BrokerConfig config) {
+  Heartbeats(Shard home, ControllerLink controller, BrokerConfig config, SilentPeers peers) {
     this.home = home;
     this.controller = controller;
     this.nodeId = config.nodeId();
     FailureDetection detection = new FailureDetection(config);
     this.intervalMs = detection.heartbeatIntervalMs();
-    this.sessionNs = TimeUnit.MILLISECONDS.toNanos(detection.ownSessionMs());
+    this.isolation =
+        new EarlyVerdict(
+            home.clock(), detection.ownSessionMs(), config.cluster().sessionTimeoutMs());
+    this.peers = detection.reportsPeers() ? peers : null;
     this.isLocal = config.cluster().isAlone();
     this.tasks = new Tasks(home);
     this.beats =
@@ -87,16 +96,23 @@ final class Heartbeats {
     epoch = brokerEpoch;
     takenNs = home.clock().monotonicNs();
     beats.runNow();
-    controller.addListener((_, after, delta) -> confirmHandOver(after, delta));
+    controller.addListener((_, after, delta) -> confirm(after, delta));
     return inService;
   }
 
-  /** A node that shuts down waits until this broker has applied its hand-over. */
-  private void confirmHandOver(ClusterImage image, ImageDelta delta) {
+  /**
+   * The controller waits until this broker has applied its own registration, and a node that shuts
+   * down until this broker has applied its hand-over.
+   */
+  private void confirm(ClusterImage image, ImageDelta delta) {
     if (!isLeaving
         && delta.brokers().changed().stream()
             .map(image.brokers()::get)
-            .anyMatch(it -> it != null && it.isFenced() && it.isInControlledShutdown())) {
+            .anyMatch(
+                it ->
+                    it != null
+                        && ((it.id() == nodeId && !isLocal)
+                            || (it.isFenced() && it.isInControlledShutdown())))) {
       beats.runNow();
     }
   }
@@ -121,22 +137,51 @@ final class Heartbeats {
     return takenNs;
   }
 
-  /** Whether the controller has taken none for a whole session. Any thread. */
+  /** Whether the controller has taken none for so long that it may have acted. Any thread. */
   boolean areOverdue() {
-    return !isLocal && home.clock().monotonicNs() - takenNs > sessionNs;
+    return isOverdue;
   }
 
-  /** From now on runs an action again and again while the heartbeats are overdue. */
-  void whileOverdue(Runnable action) {
-    Supplier<CompletionStage<Long>> check =
-        () -> {
-          if (areOverdue()) {
-            action.run();
-          }
-          long leftMs = TimeUnit.NANOSECONDS.toMillis(sessionNs) - silenceMs();
-          return CompletableFuture.completedStage(leftMs >= 0 ? leftMs + 1 : OVERDUE_CHECK_MS);
-        };
-    tasks.loop("isolation check", Backoff.fixed(OVERDUE_CHECK_MS), check).runIn(OVERDUE_CHECK_MS);
+  /**
+   * Begins to check whether the heartbeats are overdue.
+   *
+   * @param whileOverdue runs at each check that finds them so
+   * @param onEnd runs when the controller takes one again
+   */
+  void watch(Runnable whileOverdue, Runnable onEnd) {
+    onContact = onEnd;
+    checkDueNs = home.clock().monotonicNs();
+    tasks
+        .loop(
+            "isolation check",
+            Backoff.fixed(OVERDUE_CHECK_MS),
+            () -> CompletableFuture.completedStage(check(whileOverdue)))
+        .runIn(0);
+  }
+
+  /** Returns the pause before the next check. */
+  private long check(Runnable whileOverdue) {
+    long nowNs = home.clock().monotonicNs();
+    if (TimeUnit.NANOSECONDS.toMillis(nowNs - checkDueNs) >= EarlyVerdict.LATE_JUDGE_MS) {
+      isolation.onJudgeInDoubt();
+    }
+    long leftMs = isolation.timeoutMs() - silenceMs();
+    long pauseMs = leftMs < 0 ? OVERDUE_CHECK_MS : Math.min(leftMs + 1, OVERDUE_CHECK_MS);
+    checkDueNs = nowNs + TimeUnit.MILLISECONDS.toNanos(pauseMs);
+    if (leftMs < 0) {
+      isOverdue = true;
+      whileOverdue.run();
+    }
+    return pauseMs;
+  }
+
+  private void onTaken(long contactNs) {
+    isolation.onRecovery(TimeUnit.NANOSECONDS.toMillis(contactNs - takenNs));
+    takenNs = contactNs;
+    if (isOverdue && silenceMs() <= isolation.timeoutMs()) {
+      isOverdue = false;
+      onContact.run();
+    }
   }
 
   /** How long ago the controller took the last one. Any thread. */
@@ -170,7 +215,8 @@ final class Heartbeats {
             .currentMetadataOffset(controller.image().offset())
             .offlineLogDirs(failedDirectories.get())
             .cordonedLogDirs(cordoned)
-            .wantShutDown(isLeaving);
+            .wantShutDown(isLeaving)
+            .unknownTaggedFields(peers == null ? List.of() : List.of(peers.report().field()));
     return controller
         .submit(new Command.BrokerHeartbeat(request))
         .thenApply(answer -> onAnswer(request, answer))
@@ -187,15 +233,19 @@ final class Heartbeats {
       throw new RefusedException(
           Objects.requireNonNullElse(error, ErrorCode.UNKNOWN_SERVER_ERROR), String.valueOf(error));
     }
-    takenNs =
+    onTaken(
         controller instanceof ActiveController active
             ? active.contactNs()
-            : home.clock().monotonicNs();
+            : home.clock().monotonicNs());
     if (answer.shouldShutDown()) {
       end();
     } else if (isLeaving || !isSeenInService()) {
-      return SOON_MS;
+      // A controller that is slow to act is not helped by more requests.
+      long pauseMs = soonMs;
+      soonMs = Math.min(soonMs + SOON_MS, intervalMs);
+      return pauseMs;
     } else {
+      soonMs = SOON_MS;
       inService.complete(null);
     }
     return isLocal ? Task.IDLE : intervalMs;

@@ -6,6 +6,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.channel.NodeIdentity;
 import io.barnabas.replication.Brokers;
 import java.net.InetSocketAddress;
+import java.util.function.BiConsumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param ownEpoch this run's broker epoch, given the image's, which may be another process's
  */
 record ImageBrokers(
-    int self, String listener, Supplier<ClusterImage> image, LongUnaryOperator ownEpoch)
+    int self,
+    String listener,
+    Supplier<ClusterImage> image,
+    LongUnaryOperator ownEpoch,
+    BiConsumer<Integer, Boolean> fetcherNews)
     implements Brokers {
   ImageBrokers(int self, String listener, Supplier<ClusterImage> image) {
-    this(self, listener, image, LongUnaryOperator.identity());
+    this(self, listener, image, LongUnaryOperator.identity(), (_, _) -> {});
   }
 
   @Override
@@ -52,5 +57,10 @@ record ImageBrokers(
   @Override
   public NodeIdentity identityOf(int brokerId) {
     return new NodeIdentity(image.get().clusterId(), brokerId);
+  }
+
+  @Override
+  public void onLeaderReachable(int brokerId, boolean isReachable) {
+    fetcherNews.accept(brokerId, isReachable);
   }
 }

@@ -43,6 +43,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -91,7 +92,7 @@ public final class LocalPartitions {
       Transport transport,
       LogDirs logDirs,
       InSyncChanges inSyncChanges) {
-    this(config, shards, transport, logDirs, inSyncChanges, epoch -> epoch);
+    this(config, shards, transport, logDirs, inSyncChanges, epoch -> epoch, (_, _) -> {});
   }
 
   LocalPartitions(
@@ -100,13 +101,16 @@ public final class LocalPartitions {
       Transport transport,
       LogDirs logDirs,
       InSyncChanges inSyncChanges,
-      LongUnaryOperator ownEpoch) {
+      LongUnaryOperator ownEpoch,
+      BiConsumer<Integer, Boolean> fetcherNews) {
     this.config = config;
     this.home = shards.getFirst();
     this.tasks = new Tasks(home);
     this.logDirs = logDirs;
     this.image = new PublishedImage(ClusterImage.empty(logDirs.clusterId()));
-    this.brokers = new ImageBrokers(config.nodeId(), config.interBrokerListener(), image, ownEpoch);
+    this.brokers =
+        new ImageBrokers(
+            config.nodeId(), config.interBrokerListener(), image, ownEpoch, fetcherNews);
     this.fetchers = shards.stream().map(shard -> newFetchers(shard, transport)).toList();
     ShardFetchers.share(fetchers);
     this.partitions =

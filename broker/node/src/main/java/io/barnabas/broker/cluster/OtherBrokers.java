@@ -2,6 +2,7 @@ package io.barnabas.broker.cluster;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.log.TopicPartition;
@@ -32,6 +33,9 @@ public final class OtherBrokers {
   /** Kafka's {@code request.timeout.ms}, which brokers use among themselves too. */
   private static final long ANSWER_TIMEOUT_MS = 30_000;
 
+  /** A request that writes to a replicated log rarely takes longer. */
+  private static final long USUAL_ANSWER_MS = 5_000;
+
   private final Supplier<ClusterImage> image;
   private final Transport transport;
   private final Brokers brokers;
@@ -39,6 +43,8 @@ public final class OtherBrokers {
 
   /** Of each shard, by its index. */
   private final List<Map<Integer, RequestChannel>> channels;
+
+  private long waitMs = ANSWER_TIMEOUT_MS;
 
   /**
    * Not connected yet.
@@ -56,6 +62,16 @@ public final class OtherBrokers {
     this.shards = List.copyOf(shards);
     this.channels =
         shards.stream().<Map<Integer, RequestChannel>>map(_ -> new HashMap<>()).toList();
+  }
+
+  /**
+   * Declares that the askers repeat a failed request without harm, so that a silent connection may
+   * be given up before the request times out. Call this before the first request.
+   */
+  @Internal
+  public OtherBrokers forRepeatableRequests() {
+    waitMs = USUAL_ANSWER_MS;
+    return this;
   }
 
   /** The broker that leads a partition; empty where it is this one, or none. */
@@ -100,14 +116,21 @@ public final class OtherBrokers {
       channel = null;
     }
     if (channel == null && address != null) {
-      channel = brokers.channelTo(broker, address, asker, transport);
+      channel =
+          brokers
+              .channelTo(broker, address, asker, transport)
+              .reconnectWhenSilent(waitMs, ANSWER_TIMEOUT_MS, _ -> {});
       own.put(broker, channel);
     }
     return channel;
   }
 
   /** Fails what waits for brokers that were fenced, so that it is asked of their successors. */
+  @SuppressWarnings("ReferenceEquality") // images share what has not changed
   public void onImage(ClusterImage before, ClusterImage after) {
+    if (before.brokers() == after.brokers()) {
+      return;
+    }
     for (BrokerRegistration was : before.brokers().values()) {
       BrokerRegistration now = after.brokers().get(was.id());
       if (!was.isFenced() && (now == null || now.isFenced())) {

@@ -10,7 +10,6 @@ import io.barnabas.console.figures.SyncTimes;
 import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * Handles the requests for {@link SyncTimes} and {@link DiskUsage}.
@@ -19,14 +18,17 @@ import java.util.function.Supplier;
  */
 @Internal
 public record SyncTimesHandler(
-    Supplier<SyncTimes> times, List<String> logDirs, ApiHandler<DescribeLogDirsRequest> others)
+    SyncTimes.Source times, List<String> logDirs, ApiHandler<DescribeLogDirsRequest> others)
     implements ApiHandler<DescribeLogDirsRequest> {
   @Override
   public void handle(Call<DescribeLogDirsRequest> call) {
     Rights rights = call.rights();
     if (SyncTimes.areAskedIn(call.request())
         && (rights.coverCluster(TO_ACT_AS_BROKER) || rights.allowOnCluster())) {
-      call.answer(times.get().response());
+      call.answer(
+          times
+              .get(call.shard(), SyncTimes.wantsProbeFirst(call.request()))
+              .thenApply(SyncTimes::response));
     } else if (DiskUsage.isAskedIn(call.request()) && rights.allowOnCluster()) {
       call.answer(DiskUsage.response(DiskUsage.of(call.shard(), logDirs)));
     } else {

@@ -186,6 +186,23 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
     return isHung;
   }
 
+  /**
+   * Sends the clients away at once, those too whose writes wait for the disk. A batch that all
+   * remaining replicas have is acknowledged, because a retry could duplicate it.
+   *
+   * @param isSpared whether the ISR has its minimum without this replica, which is then not
+   *     eligible
+   */
+  void onDeposed(int leaderEpoch, boolean isSpared) {
+    leader()
+        .filter(it -> it.leaderEpoch() == leaderEpoch)
+        .ifPresent(
+            it -> {
+              it.onDeposed();
+              writes.abandon(this, isSpared ? it.followersEndOffset() : 0);
+            });
+  }
+
   /** Whether producers are to look for another leader. */
   boolean isHandedOver() {
     return hasSteppedBack || !life.isElected() || activity.isRemoved();

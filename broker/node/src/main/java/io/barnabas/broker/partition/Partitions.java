@@ -87,7 +87,17 @@ public final class Partitions {
    * Tells the replica here something, if its log is open; behind what the caller asked it before.
    */
   public void tell(TopicPartition partition, Consumer<Role> message) {
-    order(partition, owner -> owner.tell(partition, message));
+    order(
+        partition,
+        owner -> owner.hosted(partition).flatMap(HostedPartition::role).ifPresent(message));
+  }
+
+  /** The controller has ended a leader epoch; the metadata have yet to say so. */
+  @Internal
+  public void onDeposed(TopicPartition partition, int leaderEpoch, boolean isSpared) {
+    order(
+        partition,
+        owner -> owner.hosted(partition).ifPresent(it -> it.onDeposed(leaderEpoch, isSpared)));
   }
 
   /** Gives a partition's shard an order, behind what the caller gave it before. */

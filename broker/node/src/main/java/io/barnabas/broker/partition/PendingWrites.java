@@ -46,10 +46,12 @@ public final class PendingWrites {
     private @Nullable Write write;
 
     /**
-     * Tells the producer to retry. The log still uses the batch's buffer, and may still write the
-     * batch.
+     * Responds before the write completes. The log still uses the batch's buffer, and may still
+     * write the batch.
+     *
+     * @param safeEndOffset a batch below it is acknowledged; any other fails with {@code why}
      */
-    protected abstract void abandon(RefusedException why);
+    protected abstract void abandon(RefusedException why, long safeEndOffset);
 
     /** Called when the batch no longer waits for the disk, only for other replicas. */
     protected final void leaveDisk() {
@@ -73,6 +75,13 @@ public final class PendingWrites {
       this.partition = partition;
       this.producer = producer;
       this.bytes = bytes;
+    }
+
+    void abandon(long safeEndOffset) {
+      if (!isAbandoned) {
+        isAbandoned = true;
+        producer.abandon(refusal(partition), safeEndOffset);
+      }
     }
 
     void link() {
@@ -142,9 +151,20 @@ public final class PendingWrites {
   void abandonStuck() {
     long nowNs = shard.clock().monotonicNs();
     for (Write it = first; it != null && nowNs - it.sinceNs > LATE_NS; it = it.next) {
-      if (!it.isAbandoned && (it.partition.isHandedOver() || holdsUpOthers(it.partition))) {
-        it.isAbandoned = true;
-        it.producer.abandon(refusal(it.partition));
+      if (it.partition.isHandedOver() || holdsUpOthers(it.partition)) {
+        it.abandon(0);
+      }
+    }
+  }
+
+  /**
+   * Ends all waiting writes of a partition: those below an offset with success, the others with a
+   * retriable error.
+   */
+  void abandon(HostedPartition partition, long safeEndOffset) {
+    for (Write it = first; it != null; it = it.next) {
+      if (it.partition.equals(partition)) {
+        it.abandon(safeEndOffset);
       }
     }
   }

@@ -2,6 +2,7 @@ package io.barnabas.broker.partition;
 
 import io.barnabas.console.figures.SyncTimes;
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.replication.repair.ReplicaFault;
 import io.barnabas.replication.repair.Standing;
@@ -11,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 
 /** Tracks this broker's faulty replicas. Thread-safe. */
 public final class ReplicaFaults {
@@ -22,17 +25,20 @@ public final class ReplicaFaults {
   private final AtomicLong incidents = new AtomicLong();
   private final Map<Integer, Set<Path>> hungByShard = new ConcurrentHashMap<>();
   private volatile Runnable listener = () -> {};
-  private volatile Supplier<SyncTimes> syncTimes = () -> new SyncTimes(List.of());
+  private volatile SyncTimes.Source syncTimes =
+      (_, _) -> CompletableFuture.completedStage(new SyncTimes(List.of()));
+  private volatile Consumer<Path> onHung = _ -> {};
 
   @Internal
-  public void measureSyncsBy(Supplier<SyncTimes> source) {
+  public void measureSyncsBy(SyncTimes.Source source, Consumer<Path> whileHung) {
     syncTimes = source;
+    onHung = whileHung;
   }
 
   /** Returns the sync times of the disks that hold the replicas. */
   @Internal
-  public SyncTimes syncTimes() {
-    return syncTimes.get();
+  public CompletionStage<SyncTimes> syncTimes(Shard asker, boolean probesFirst) {
+    return syncTimes.get(asker, probesFirst);
   }
 
   /** Sets the listener, which is called on a partition's shard when its fault changes. */
@@ -48,6 +54,7 @@ public final class ReplicaFaults {
 
   void setHung(int shard, Set<Path> directories) {
     hungByShard.put(shard, Set.copyOf(directories));
+    directories.forEach(onHung);
   }
 
   /** Whether a write in a log directory has outlasted {@code log.disk.timeout.ms}. */

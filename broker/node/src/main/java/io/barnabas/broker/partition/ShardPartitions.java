@@ -22,7 +22,6 @@ import io.barnabas.replication.RemoteLogs;
 import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaTerms;
 import io.barnabas.replication.ReplicaWorld;
-import io.barnabas.replication.Role;
 import io.barnabas.replication.WholeLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -437,11 +437,8 @@ public final class ShardPartitions {
     }
   }
 
-  void tell(TopicPartition partition, Consumer<Role> message) {
-    HostedPartition hosted = partitions.get(partition);
-    if (hosted != null) {
-      hosted.role().ifPresent(message);
-    }
+  Optional<HostedPartition> hosted(TopicPartition partition) {
+    return Optional.ofNullable(partitions.get(partition));
   }
 
   <R> CompletionStage<R> ask(TopicPartition partition, PartitionQuestion<R> question) {

@@ -41,6 +41,7 @@ import io.barnabas.record.BatchRule;
 import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
+import io.barnabas.record.TimestampType;
 import io.barnabas.replication.Acknowledgement;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.RequiredAcks;
@@ -222,6 +223,7 @@ public final class Produce {
       LogAppend last =
           rule == null ? LogAppend.DIRECT : own.rules().checking(rule, call.connection());
       RecompressionQueue.Append append = appendOf(partition, batches, own.verification(), last);
+      lent.batches = batches;
       lent.append = leader -> own.recompression().append(leader, batches, wanted, append);
       return appends.askToAppend(partition, batches.remaining(), lent);
     } catch (RefusedException e) {
@@ -272,6 +274,14 @@ public final class Produce {
     private final long sizeBytes;
     private final PartitionProduceResponse response;
     private @Nullable PartitionQuestion<AppendResult> append;
+    private @Nullable ByteBuffer batches;
+
+    /**
+     * The log's end before and after the append, which differ if it was given its offsets at once.
+     */
+    private long startOffset;
+
+    private long endOffset;
     private boolean written;
     private boolean isAnswered;
 
@@ -283,19 +293,39 @@ public final class Produce {
 
     @Override
     public CompletionStage<AppendResult> ask(PartitionLeader leader) {
-      return Objects.requireNonNull(append).ask(leader);
+      startOffset = leader.log().logEndOffset();
+      CompletionStage<AppendResult> appended = Objects.requireNonNull(append).ask(leader);
+      endOffset = leader.log().logEndOffset();
+      return appended;
     }
 
     @Override
-    protected void abandon(RefusedException why) {
+    protected void abandon(RefusedException why, long safeEndOffset) {
+      AppendResult result = endOffset <= safeEndOffset ? assignedOffsets() : null;
       call.shard()
           .execute(
               () -> {
                 if (!written && retained == null) {
                   retained = call.retainRequest();
                 }
-                answer(null, why);
+                answer(result, result == null ? why : null);
               });
+    }
+
+    /** What the log has put into the batch. Null if it has appended none, or another form of it. */
+    private @Nullable AppendResult assignedOffsets() {
+      if (endOffset == startOffset || batches == null) {
+        return null;
+      }
+      RecordBatch batch = RecordBatch.at(batches, batches.position());
+      return batch.baseOffset() == startOffset && batch.lastOffset() + 1 == endOffset
+          ? new AppendResult(
+              startOffset,
+              endOffset - 1,
+              batch.timestampType() == TimestampType.LOG_APPEND_TIME ? batch.maxTimestamp() : -1,
+              -1,
+              false)
+          : null;
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.controller.node.ReplicaDirectories;
+import io.barnabas.metadata.election.Remainder;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ReplicaSet;
@@ -29,15 +30,15 @@ import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.repair.Standing;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +74,11 @@ public final class DirectoryReports {
    */
   private record Version(long additions, long faultChanges, long imageOffset) {}
 
-  private record Replica(Uuid directory, Uuid topicId, int partition, boolean isSlow) {}
+  /**
+   * @param ifSpare null unless the replica only leaves because its disk is slow
+   */
+  private record Replica(
+      Uuid directory, Uuid topicId, int partition, @Nullable Remainder ifSpare) {}
 
   /**
    * Reports directories only, and no faults of single replicas.
@@ -128,6 +133,9 @@ public final class DirectoryReports {
             () -> report(brokerEpoch, registration).thenApply(_ -> LOOK_EVERY_MS));
     // A disk takes many partitions with it; they go into one report.
     faults.tell(() -> home.execute(() -> reports.runWithin(SOON_MS)));
+    if (slowDisks != null) {
+      slowDisks.tell(() -> reports.runWithin(0));
+    }
     reports.runNow();
   }
 
@@ -168,6 +176,11 @@ public final class DirectoryReports {
     if (misplaced.isEmpty()) {
       agreedAt = version;
     }
+    if (slowDisks != null
+        && slowDisks.hasStalledMetadata()
+        && misplaced.stream().anyMatch(it -> it.ifSpare() != null)) {
+      controller.onDiskStalled();
+    }
     return Stages.each(
         home,
         misplaced.stream().gather(Gatherers.windowFixed(MAX_REPLICAS)).toList(),
@@ -181,18 +194,24 @@ public final class DirectoryReports {
   /** A slow leader serves until the controller has agreed, for there may be no controller. */
   private void noteHandovers(
       ClusterImage image, List<Replica> reported, AssignReplicasToDirsResponse response) {
-    Set<Replica> asked = new HashSet<>(reported);
+    Map<Replica, @Nullable Remainder> asked = new HashMap<>();
+    reported.forEach(
+        it ->
+            asked.put(
+                new Replica(it.directory(), it.topicId(), it.partition(), null), it.ifSpare()));
     for (var directory : response.directories()) {
       for (var topic : directory.topics()) {
         for (var result : topic.partitions()) {
           int number = result.partitionIndex();
           if (slowDisks != null
               && result.errorCode() == ErrorCode.NONE.code()
-              && asked.contains(new Replica(directory.id(), topic.topicId(), number, true))) {
+              && asked.get(new Replica(directory.id(), topic.topicId(), number, null))
+                  instanceof Remainder remainder) {
             TopicImage known = Objects.requireNonNull(image.topics().find(topic.topicId()));
             slowDisks.onDeposed(
                 new TopicPartition(known.name(), number),
-                known.partitions().get(number).leaderEpoch());
+                known.partitions().get(number).leaderEpoch(),
+                remainder);
           }
         }
       }
@@ -224,17 +243,19 @@ public final class DirectoryReports {
     TopicPartition partition = new TopicPartition(topic.name(), number);
     List<LogDirectory> places = logDirs.placement().directoriesOf(partition);
     Standing standing = places.isEmpty() ? Standing.LOST : faults.standingOf(partition);
-    boolean isSlow =
-        standing == Standing.ONLINE
-            && slowDisks != null
-            && slowDisks.holdsBack(places.getFirst().path(), controller.image(), topic, number);
+    Remainder ifSpare =
+        standing == Standing.ONLINE && slowDisks != null
+            ? slowDisks
+                .leaves(places.getFirst().path(), controller.image(), topic, number)
+                .orElse(null)
+            : null;
     Uuid directory =
-        switch (isSlow ? Standing.SUSPENDED : standing) {
+        switch (ifSpare != null ? Standing.SUSPENDED : standing) {
           case ONLINE -> logDirs.directoryId(places.getFirst().path());
           case SUSPENDED -> ReplicaSet.SUSPENDED_DIRECTORY;
           case LOST -> ReplicaSet.LOST_DIRECTORY;
         };
-    return new Replica(directory, topic.id(), number, isSlow);
+    return new Replica(directory, topic.id(), number, ifSpare);
   }
 
   private AssignReplicasToDirsRequest request(long epoch, List<Replica> replicas) {
@@ -249,7 +270,9 @@ public final class DirectoryReports {
               new PartitionData()
                   .partitionIndex(replica.partition())
                   .unknownTaggedFields(
-                      replica.isSlow() ? List.of(ReplicaDirectories.ifSpare()) : List.of()));
+                      Stream.ofNullable(replica.ifSpare())
+                          .map(ReplicaDirectories::ifSpare)
+                          .toList()));
     }
     List<DirectoryData> directories = new ArrayList<>();
     byDirectory.forEach(

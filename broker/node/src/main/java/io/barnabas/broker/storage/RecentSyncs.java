@@ -16,6 +16,10 @@ final class RecentSyncs {
     }
   }
 
+  long lastMs() {
+    return timesMs.getLast();
+  }
+
   /** Returns 0 until there are {@link #COUNT} samples. */
   long fastestMs() {
     return timesMs.size() < COUNT ? 0 : Collections.min(timesMs);

@@ -1,75 +1,95 @@
 package io.barnabas.broker.storage;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.barnabas.broker.cluster.LocalPartitions;
 import io.barnabas.broker.cluster.OtherBrokers;
-import io.barnabas.console.figures.SyncTimes;
 import io.barnabas.environment.DiskLoad;
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.EarlyVerdict;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.election.Elections;
+import io.barnabas.metadata.election.Remainder;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ReplicaSet;
 import io.barnabas.metadata.image.TopicImage;
-import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.replication.PartitionLeader;
+import io.barnabas.replication.InSyncChanges;
+import io.barnabas.replication.LateWrites;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds replicas whose disk is far slower than their peers' disks. Does nothing until a write is
- * slow. Then this broker and its peers time an identical small sync, which is unaffected by network
- * distance, throttles and write sizes. Confined to the home shard.
+ * Finds replicas whose disk has stalled, or is far slower than their peers' disks. Does nothing
+ * until a write is slow. Then this broker and its peers time an identical small sync, which is
+ * unaffected by network distance, throttles and write sizes. Confined to the home shard.
  */
 @Internal
 public final class SlowDisks {
   private static final long CHECK_MS = 1_000;
-  private static final long RECENT_NS = 10_000_000_000L;
+  private static final long STALL_CHECK_MS = 50;
+
+  /** During a stall, the peers are asked this often. */
+  private static final long STALL_ASK_MS = 250;
+
+  /**
+   * After so long, the sync times of a peer date from the stall. They vouch for one that is too
+   * busy or too old to call itself calm.
+   */
+  private static final long SAMPLED_STALL_MS = 2_500;
+
+  /** How many peers show what is usual, while no replica is about to leave. */
+  private static final int SAMPLE = 3;
 
   /** Far below the cap of any cloud volume. A device that moves less is not excused. */
   private static final double CATCH_UP_BYTES_PER_SECOND = 1e6;
 
-  /**
-   * The key for a broker's slowest directory, used if the metadata does not name a replica's
-   * directory.
-   */
-  private static final String ANY = "";
+  private static final Set<DiskUse> CATCHING_UP = EnumSet.of(DiskUse.RECOVERY, DiskUse.REBUILD);
+  private static final Set<DiskUse> OWN_WORK =
+      EnumSet.complementOf(
+          EnumSet.of(
+              DiskUse.JOURNAL, DiskUse.APPEND, DiskUse.WRITE_BACK, DiskUse.FLUSH, DiskUse.SCRUB));
 
   private final BrokerConfig config;
   private final Shard home;
   private final LocalPartitions local;
-  private final OtherBrokers others;
   private final Tasks tasks;
   private final Task checks;
-  private final Task probes;
+  private final Task stallChecks;
+  private final DiskProbes probes;
+  private final PeerDisks peers;
+  private final List<LateWrites> lateWrites;
   private final Map<Path, Watched> directories = new ConcurrentSkipListMap<>();
   private final Set<Path> suspects = ConcurrentHashMap.newKeySet();
 
-  /**
-   * Keyed by broker and directory id. Kafka brokers and releases before 0.4.0 report no sync times.
-   */
-  private final Map<Integer, Map<String, RecentSyncs>> peers = new HashMap<>();
+  /** Until when a directory that was found healthy is probed again only for a slow write. */
+  private final Map<Path, Long> restsUntilNs = new ConcurrentHashMap<>();
 
-  private final Set<Integer> asked = new HashSet<>();
+  private Runnable listener = () -> {};
   private long changes;
-  private volatile long slowWriteNs;
+  private long stallCheckedNs;
+  private long stallAskedNs;
 
-  private record Watched(Path path, Uuid id, SyncProbe probe, DiskSpeed speed) {}
+  private record Watched(Path path, DiskSpeed speed, DiskStall stall) {}
 
   public SlowDisks(
       BrokerConfig config,
@@ -80,31 +100,58 @@ public final class SlowDisks {
     this.config = config;
     this.home = home;
     this.local = local;
-    slowWriteNs = home.clock().monotonicNs() - RECENT_NS;
-    this.others = new OtherBrokers(config, List.of(home), transport, local.image());
     this.tasks = new Tasks(home);
     this.checks = tasks.timer("slow disk check", this::check);
-    this.probes = tasks.timer("sync probe", () -> directories.keySet().forEach(this::probe));
+    this.stallChecks = tasks.timer("disk stall check", this::checkStalls);
+    this.probes = new DiskProbes(home, local, config.storage().diskTimeoutMs(), this::isSlow);
+    this.peers =
+        new PeerDisks(
+            home,
+            new OtherBrokers(config, List.of(home), transport, local.image()),
+            this::onPeerNews);
+    this.lateWrites = local.partitions().shards().stream().map(LateWrites::new).toList();
+    stallCheckedNs = nowNs();
+    stallAskedNs = nowNs();
     logDirs.follow(this::watch);
-    local.partitions().faults().measureSyncsBy(this::syncTimes);
+    local
+        .partitions()
+        .faults()
+        .measureSyncsBy(probes, it -> onSlowWrite(it, config.storage().diskTimeoutMs()));
+  }
+
+  private long nowNs() {
+    return home.clock().monotonicNs();
   }
 
   private void watch(OwnedDirectory directory) {
     Path path = directory.path();
-    DiskSpeed speed = new DiskSpeed(path, config.storage().diskTimeoutMs() / CHECK_MS);
+    long timeoutMs = config.storage().diskTimeoutMs();
+    probes.add(directory);
     directories.put(
-        path, new Watched(path, directory.id(), new SyncProbe(home, tasks, path), speed));
+        path,
+        new Watched(
+            path, new DiskSpeed(path, timeoutMs / CHECK_MS), new DiskStall(home.clock(), config)));
+  }
+
+  /** Null on a single node. May be called from any thread. */
+  public @Nullable LateWrites lateWritesOn(Shard shard) {
+    return config.cluster().isAlone() ? null : lateWrites.get(shard.index());
   }
 
   /** May be called from any thread. */
   public boolean hasSlowWrites() {
-    return home.clock().monotonicNs() - slowWriteNs < RECENT_NS;
+    return probes.hasSlowWrites();
   }
 
   /** May be called from any thread. */
-  public void onSlowWrite(Path directory) {
-    slowWriteNs = home.clock().monotonicNs();
-    if (suspects.add(directory)) {
+  public void onSlowWrite(Path directory, long tookMs) {
+    boolean isSlow = InSyncChanges.isSlow(tookMs);
+    if (!isSlow && (config.cluster().isAlone() || isResting(directory))) {
+      return;
+    }
+    // On a disk that is overloaded, more than one probe a second would cost throughput.
+    boolean mayBeStall = isSlow && probes.onSlowWrite(directory);
+    if (suspects.add(directory) || mayBeStall) {
       home.execute(
           () -> {
             probe(directory);
@@ -113,160 +160,230 @@ public final class SlowDisks {
     }
   }
 
+  private boolean isResting(Path directory) {
+    return restsUntilNs.get(directory) instanceof Long untilNs && nowNs() - untilNs < 0;
+  }
+
   /** May be called from any thread. */
   public boolean isSlow(Path directory) {
     Watched watched = directories.get(directory);
-    return watched != null && watched.speed().isSlow();
+    return watched != null
+        && (watched.speed().isSlow()
+            || probes.runningMs(directory) >= config.storage().diskTimeoutMs() / 2);
   }
 
-  /**
-   * Triggers at most two probe syncs per second, however often it is called. May be called from any
-   * thread.
-   */
-  private SyncTimes syncTimes() {
-    home.execute(() -> probes.runWithin(CHECK_MS / 2));
-    return new SyncTimes(directories.values().stream().map(this::status).toList());
-  }
-
-  /**
-   * Reports a hung directory as slow too, because a write that never completes yields no timing.
-   */
-  private SyncTimes.Directory status(Watched it) {
-    long timeoutMs = config.storage().diskTimeoutMs();
-    boolean hangs =
-        local.partitions().faults().isHung(it.path()) || it.probe().runningMs() >= timeoutMs;
-    return new SyncTimes.Directory(
-        it.id().toString(),
-        Math.max(it.probe().syncMs(), hangs ? timeoutMs : 0),
-        hangs || it.speed().isSlow(),
-        it.path().toString());
-  }
-
-  /** Skips a failed directory, because it may be the bare mount point of a missing disk. */
   private void probe(Path directory) {
     Watched watched = directories.get(directory);
-    if (watched != null && !tasks.isClosed() && local.logDirWatch().isUsable(directory)) {
-      watched.probe().start();
+    if (watched != null && !probes.isRunning(directory)) {
+      Stages.runAfter(probes.start(directory), () -> onProbed(watched));
+    }
+    if (directories.values().stream().allMatch(it -> it.stall().ms() == 0)) {
+      stallCheckedNs = nowNs();
+      stallChecks.runIn(STALL_CHECK_MS);
+    }
+  }
+
+  private void onProbed(Watched it) {
+    if (!local.partitions().faults().isHung(it.path())) {
+      changeStall(it, DiskStall::end);
+    }
+  }
+
+  private void changeStall(Watched it, Consumer<DiskStall> change) {
+    Optional<Remainder> before = it.stall().remainder();
+    change.accept(it.stall());
+    if (!before.equals(it.stall().remainder())) {
+      changes++;
+      listener.run();
+    }
+  }
+
+  /** Counts only the time in which this process ran: a pause is no stall of the disk. */
+  private void checkStalls() {
+    long passedMs = NANOSECONDS.toMillis(nowNs() - stallCheckedNs);
+    stallCheckedNs = nowNs();
+    long longestMs = 0;
+    for (Watched it : directories.values()) {
+      if (passedMs >= EarlyVerdict.LATE_JUDGE_MS) {
+        it.stall().onJudgeInDoubt();
+      }
+      boolean isHung = local.partitions().faults().isHung(it.path());
+      long ms = Math.clamp(passedMs, 1, 2 * STALL_CHECK_MS);
+      changeStall(
+          it,
+          isHung || probes.isRunning(it.path())
+              ? stall -> stall.extend(ms, isHung)
+              : DiskStall::end);
+      longestMs = Math.max(longestMs, it.stall().ms());
+    }
+    if (longestMs > 0) {
+      stallChecks.runIn(STALL_CHECK_MS);
+    }
+    if (longestMs > 2 * STALL_CHECK_MS
+        && NANOSECONDS.toMillis(nowNs() - stallAskedNs) >= STALL_ASK_MS) {
+      stallAskedNs = nowNs();
+      askPeers(Integer.MAX_VALUE);
+      checks.runWithin(CHECK_MS);
+    }
+  }
+
+  private void onPeerNews() {
+    if (directories.values().stream().anyMatch(it -> it.stall().remainder().isPresent())) {
+      changes++;
+      listener.run();
     }
   }
 
   private void check() {
     directories.values().stream().filter(it -> suspects.contains(it.path())).forEach(this::check);
-    if (directories.values().stream().noneMatch(it -> it.speed().isInDoubt())) {
+    if (suspects.isEmpty()) {
       peers.clear();
-      others.close();
       return;
     }
     checks.runWithin(CHECK_MS);
-    for (BrokerRegistration broker : local.image().get().brokers().values()) {
-      if (broker.id() != config.nodeId() && broker.isInService() && asked.add(broker.id())) {
-        ask(broker.id());
-      }
-    }
+    boolean isSevere =
+        directories.values().stream()
+            .anyMatch(
+                it -> it.speed().isAvoided() || InSyncChanges.isSlow(probes.syncMs(it.path())));
+    askPeers(isSevere ? Integer.MAX_VALUE : SAMPLE);
+  }
+
+  /** Begins behind this broker's id, so that the brokers' samples differ. */
+  private void askPeers(int count) {
+    int self = config.nodeId();
+    local.image().get().brokers().values().stream()
+        .filter(it -> it.id() != self && it.isInService())
+        .map(BrokerRegistration::id)
+        .sorted(Comparator.<Integer, Boolean>comparing(id -> id < self).thenComparing(id -> id))
+        .limit(count)
+        .forEach(peers::ask);
   }
 
   private void check(Watched it) {
-    boolean wasSlow = it.speed().isSlow();
+    if (probes.isFirstSlowOne(it.path())) {
+      probe(it.path()); // one stall does not make a disk slow
+      return;
+    }
+    boolean wasAvoided = it.speed().isAvoided();
+    long syncMs = probes.syncMs(it.path());
+    boolean isOwnQueue =
+        !it.speed().isSlow()
+            && isBusyWith(it.path(), InSyncChanges.isSlow(syncMs) ? CATCHING_UP : OWN_WORK);
     boolean isUsable = local.logDirWatch().isUsable(it.path());
-    boolean isOwnQueue = !wasSlow && isCatchingUp(it.path());
-    it.speed().add(isUsable && !isOwnQueue ? it.probe().syncMs() : 0, home.clock().monotonicNs());
-    changes += wasSlow || it.speed().isSlow() ? 1 : 0;
-    if (it.speed().isInDoubt()) {
+    it.speed().add(isUsable && !isOwnQueue ? syncMs : 0, peers.usualMs(), nowNs());
+    changes += wasAvoided || it.speed().isAvoided() ? 1 : 0;
+    if (it.speed().isInDoubt() || it.stall().ms() > 0) {
       probe(it.path());
     } else {
       suspects.remove(it.path());
+      restsUntilNs.put(it.path(), nowNs() + MILLISECONDS.toNanos(config.storage().diskTimeoutMs()));
     }
   }
 
-  /**
-   * A broker that recovers or rebuilds its logs fills even a healthy volume, while its peers' are
-   * quiet.
-   */
-  private boolean isCatchingUp(Path directory) {
+  /** Work that a broker does alone fills even a healthy volume, while its peers' are quiet. */
+  private boolean isBusyWith(Path directory, Set<DiskUse> work) {
     Map<DiskUse, DiskLoad.Traffic> uses =
         home.disk().of(directory).scheduler(home.clock()).load().perSecond();
-    return Stream.of(DiskUse.RECOVERY, DiskUse.REBUILD)
+    return work.stream()
+            .filter(uses::containsKey)
             .map(uses::get)
             .mapToDouble(DiskLoad.Traffic::bytes)
             .sum()
         > CATCH_UP_BYTES_PER_SECOND;
   }
 
-  private void ask(int broker) {
-    Stages.whenDone(
-        others.ask(home, broker, SyncTimes.request(), DescribeLogDirsResponse.class),
-        (response, _) -> {
-          asked.remove(broker);
-          if (response != null) {
-            note(broker, SyncTimes.in(response).directories());
-          }
-        });
-  }
-
-  private void note(int broker, List<SyncTimes.Directory> told) {
-    Map<String, Long> timesMs = new HashMap<>();
-    for (SyncTimes.Directory it : told) {
-      timesMs.put(it.id(), it.syncMs());
-      timesMs.merge(ANY, it.syncMs(), Math::max);
-    }
-    Map<String, RecentSyncs> known = peers.computeIfAbsent(broker, _ -> new HashMap<>());
-    known.keySet().retainAll(timesMs.keySet());
-    timesMs.forEach((id, ms) -> known.computeIfAbsent(id, _ -> new RecentSyncs()).add(ms));
+  /**
+   * Sets the listener, which is told at once when a stall may change the result of {@link #leaves}.
+   */
+  void tell(Runnable newListener) {
+    listener = newListener;
   }
 
   /**
-   * Returns a counter that increases whenever the result of {@link #holdsBack} may change for the
-   * same image.
+   * Returns a counter that increases whenever the result of {@link #leaves} may change for the same
+   * image.
    */
   long changes() {
     return changes;
   }
 
+  /** Whether the directory of the metadata log has stalled. */
+  boolean hasStalledMetadata() {
+    Watched it = directories.get(Path.of(config.storage().metadataLogDir()));
+    return it != null && it.stall().remainder().isPresent();
+  }
+
   /**
-   * Whether the local replica in this directory slows its partition enough that it should leave the
-   * ISR.
+   * Decides whether the local replica in this directory slows its partition enough that it should
+   * leave the ISR. Returns what must remain of the ISR then.
    */
-  boolean holdsBack(Path directory, ClusterImage image, TopicImage topic, int number) {
+  Optional<Remainder> leaves(Path directory, ClusterImage image, TopicImage topic, int number) {
     Watched own = directories.get(directory);
-    if (own == null || !own.speed().isSlow()) {
-      return false;
+    if (own == null || !(own.speed().isAvoided() || own.stall().remainder().isPresent())) {
+      return Optional.empty();
     }
     ReplicaSet replicas = topic.partitions().get(number).replicaSet();
     int self = config.nodeId();
     Set<Integer> faster = new HashSet<>();
     for (int id : replicas.isr()) {
-      Map<String, RecentSyncs> known = peers.getOrDefault(id, Map.of());
-      RecentSyncs peer = known.getOrDefault(replicas.directoryOf(id).toString(), known.get(ANY));
-      if (peer == null && id != self) {
+      if (id != self
+          && peers.syncsOf(id, replicas.directoryOf(id)) == null
+          && !own.stall().isHung()) {
         // The peer may run Kafka, whose leaders add a suspended replica back to the ISR at once.
-        return false;
+        return Optional.empty();
       }
-      if (peer != null && own.speed().isFarSlowerThan(peer, replicas.isOffline(self))) {
+      if (id != self && isFaster(id, replicas, own)) {
         faster.add(id);
       }
     }
-    return new Elections(config, image).canSpare(topic, number, self, faster::contains);
+    Remainder remainder = own.stall().remainder().orElse(Remainder.TWO);
+    int all = replicas.isr().size() + (replicas.isr().contains(self) ? 0 : 1);
+    // The controller is one more that is known to be well: it has to write the change.
+    boolean isAllowed =
+        remainder == Remainder.ONE
+            || EarlyVerdict.isAllowed(all - faster.size(), faster.size() + 1, all + 1);
+    if (!isAllowed
+        || !new Elections(config, image)
+            .canSpare(topic, number, self, faster::contains, remainder)) {
+      return Optional.empty();
+    }
+    if (own.stall().remainder().isPresent()) {
+      own.speed().onStall(own.stall().ms(), nowNs());
+    }
+    return Optional.of(remainder);
+  }
+
+  private boolean isFaster(int peer, ReplicaSet replicas, Watched own) {
+    Uuid directory = replicas.directoryOf(peer);
+    RecentSyncs syncs = peers.syncsOf(peer, directory);
+    boolean isOut = replicas.isOffline(config.nodeId());
+    if (syncs == null) {
+      return peers.responds(peer);
+    }
+    if (own.stall().remainder().isPresent()
+        && (peers.isCalm(peer, directory)
+            || (own.stall().ms() >= SAMPLED_STALL_MS
+                && peers.responds(peer)
+                && !InSyncChanges.isSlow(syncs.slowestMs())))
+        && !isBusyWith(own.path(), CATCHING_UP)) {
+      return true;
+    }
+    return (own.speed().isSlow() || (isOut && own.speed().isAvoided()))
+        && (isOut || peers.responds(peer))
+        && own.speed().isFarSlowerThan(syncs, isOut);
   }
 
   /**
    * Tells the leader directly that it was replaced, because clients would otherwise wait until the
    * metadata change is written to the slow disk.
    */
-  void onDeposed(TopicPartition partition, int leaderEpoch) {
-    local
-        .partitions()
-        .tell(
-            partition,
-            role -> {
-              if (role instanceof PartitionLeader leader && leader.leaderEpoch() == leaderEpoch) {
-                leader.onDeposed();
-              }
-            });
+  void onDeposed(TopicPartition partition, int leaderEpoch, Remainder remainder) {
+    local.partitions().onDeposed(partition, leaderEpoch, remainder != Remainder.ONE);
   }
 
   public void close() {
     tasks.close();
-    others.close();
-    directories.values().forEach(it -> it.probe().close());
+    peers.clear();
+    probes.close();
   }
 }

@@ -1,5 +1,7 @@
 package io.barnabas.broker.storage;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
@@ -7,10 +9,12 @@ import io.barnabas.environment.VolumeFile;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
+import io.barnabas.replication.InSyncChanges;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +32,15 @@ final class SyncProbe {
   private @Nullable CommitLane<Path, Long> lane;
   private volatile long beganNs = NOT_RUNNING;
   private volatile long lastMs;
+  private long earlierMs;
+  private CompletionStage<?> running = Stages.done();
+  private volatile long endedNs;
 
   SyncProbe(Shard home, Tasks tasks, Path directory) {
     this.expiry = tasks.timer("sync probe expiry", this::close);
     this.home = home;
     this.directory = directory;
+    endedNs = home.clock().monotonicNs() - TimeUnit.MILLISECONDS.toNanos(IDLE_MS);
   }
 
   /**
@@ -56,21 +64,41 @@ final class SyncProbe {
    * Starts a sync unless one is running. A failed sync counts as 0 ms, because {@link LogDirWatch}
    * handles disk failures.
    */
-  void start() {
+  CompletionStage<?> start() {
     if (beganNs != NOT_RUNNING) {
-      return;
+      return running;
     }
     if (lane == null) {
       lane = home.disk().of(directory).commitLane((volume, _) -> List.of(time(volume)));
     }
     expiry.runIn(IDLE_MS);
     beganNs = home.clock().monotonicNs();
-    Stages.whenDone(
-        lane.submit(home, directory),
-        (tookMs, _) -> {
-          lastMs = tookMs == null ? 0 : tookMs;
-          beganNs = NOT_RUNNING;
-        });
+    running = lane.submit(home, directory).handle(outcome((tookMs, _) -> end(tookMs)));
+    return running;
+  }
+
+  private long end(@Nullable Long tookMs) {
+    earlierMs = lastMs;
+    lastMs = tookMs == null ? 0 : tookMs;
+    beganNs = NOT_RUNNING;
+    endedNs = home.clock().monotonicNs();
+    return lastMs;
+  }
+
+  /** Whether the latest sync is slow and the one before it was not, as with a single stall. */
+  boolean isFirstSlowOne() {
+    return InSyncChanges.isSlow(runningMs())
+        ? !InSyncChanges.isSlow(lastMs)
+        : InSyncChanges.isSlow(lastMs) && !InSyncChanges.isSlow(earlierMs);
+  }
+
+  boolean isRunning() {
+    return beganNs != NOT_RUNNING;
+  }
+
+  /** Whether the last sync has ended within so many milliseconds, and none has begun since. */
+  boolean hasEndedWithin(long ms) {
+    return !isRunning() && msSince(endedNs) <= ms;
   }
 
   private long time(Volume volume) throws IOException {

@@ -14,6 +14,7 @@ import io.barnabas.protocol.message.DescribeQuorumResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,11 @@ class ClusterSettingEffectsTest {
                     new FrameHandler() {
                       @Override
                       public void onFrame(Exchange exchange) {
-                        requests.incrementAndGet();
+                        String frame =
+                            StandardCharsets.ISO_8859_1
+                                .decode(exchange.frame().duplicate())
+                                .toString();
+                        requests.addAndGet(frame.contains("connection-probe") ? 0 : 1);
                         exchange.complete();
                         if (hangsUp) {
                           connection.close("no voter");

@@ -104,6 +104,7 @@ class DuplicateBrokerTest {
   @ValueSource(booleans = {false, true})
   void theShortSessionDoesNotGiveTheIdAway(boolean hasSameDirectory) throws IOException {
     CompletableFuture<Broker> second = startWithDuplicate(hasSameDirectory, 2);
+    cluster.start(3, 4); // so that the silent broker is a minority
     cluster.link(1, CONTROLLER).cut();
     pass(6_000);
     cluster.link(1, CONTROLLER).heal();

@@ -251,11 +251,19 @@ class FailureDomainTest {
   }
 
   @Test
-  void aWriteIsRefusedWhenLeadershipMoves() {
+  void whenLeadershipMovesOnlyAWriteThatTheFollowerLacksIsRefused() {
     start(1, 2);
     hang(true);
-    assertThat(within(13, () -> errorOf(sendToBadDisk(1, "t", Topics.batch(10)))))
+    WireClient replicated = sendToBadDisk(1, "t", Topics.batch(10));
+    pass(1);
+    cluster.link(1, 2).cut();
+
+    assertThat(within(2, () -> errorOf(sendToBadDisk(1, "t", Topics.batch(10)))))
         .isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
+    assertThat(errorOf(replicated)).isEqualTo(ErrorCode.NONE);
+    pass(1);
+    assertThat(new Topics(cluster.connect(2)).produce("t", 1, Topics.batch(10)).baseOffset())
+        .isEqualTo(2);
   }
 
   @Test

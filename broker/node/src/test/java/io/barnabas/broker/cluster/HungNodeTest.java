@@ -343,4 +343,20 @@ class HungNodeTest {
 
     assertThat(nowMs() - startMs).as("1.5 times replica.lag.time.max.ms").isLessThan(46_000);
   }
+
+  /** The first follower has left the ISR by then, which is at its minimum. */
+  @Test
+  void aLeaderThatLosesItsFollowersOneAfterTheOtherHandsOver() {
+    ReplicatedTopic topic = ReplicatedTopic.withMinInSync(2);
+    topic.produce(1);
+    topic.cluster.link(2, 1).cut();
+    topic.pass(5);
+    assertThat(topic.partition().isr()).containsExactly(1, 3);
+
+    topic.cluster.link(3, 1).cut();
+    topic.pass(8);
+
+    assertThat(topic.partition().isr()).containsExactlyInAnyOrder(2, 3);
+    topic.produce(1);
+  }
 }

@@ -40,7 +40,11 @@ class ParallelSyncTest {
   private static final long SYNC_NS = 200_000_000;
   private static final int VERSION = 9;
 
-  private final ReplicatedTopic topic = ReplicatedTopic.withMinInSync(2);
+  /** With the default timeout, the leader would hand over while its sync is held back. */
+  private final ReplicatedTopic topic =
+      new ReplicatedTopic(
+          Map.of("min.insync.replicas", "2"), Map.of("log.disk.timeout.ms", "100000"));
+
   private final SimulatedCluster cluster = topic.cluster;
 
   @ParameterizedTest

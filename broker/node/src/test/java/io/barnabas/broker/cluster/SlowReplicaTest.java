@@ -192,7 +192,8 @@ class SlowReplicaTest {
     "2,2,1000,0,0",
     "2,1,1000,0,0",
     "1,1,1000,0,0",
-    "3,2,100,0,0"
+    "3,2,4,0,0",
+    "3,2,100,30,30"
   })
   void nothingMovesUnlessEnoughFarFasterReplicasRemain(
       int replicas, int minInSync, int firstMs, int secondMs, int thirdMs) {
@@ -211,16 +212,100 @@ class SlowReplicaTest {
   }
 
   @Test
-  void hiccupsAndDistanceMoveNothing() {
+  void aDiskThatStaysFiveTimesSlowerLeavesAlthoughNoWriteIsLate() {
+    start(3, 2);
+    slow(2, 2);
+    slow(3, 2);
+    slow(1, 20);
+    writeFor(8);
+    assertNothingHasMoved();
+
+    writeFor(12);
+
+    assertOut(1);
+    slow(1, 2);
+    writeFor(15);
+    assertAllIn();
+  }
+
+  @Test
+  void aStalledLeaderAcknowledgesWhatItsFollowersHave() {
+    start(3, 2);
+    int led = partitions().stream().map(PartitionImage::leader).toList().indexOf(1);
+    long next = new Topics(leader(led)).produce("busy", led, Topics.batch(10)).baseOffset() + 1;
+    slow(1, 5_000);
+    long startNs = cluster.world().nowNs();
+
+    var response = new Topics(leader(led)).produce("busy", led, Topics.batch(10));
+
+    assertThat(response.errorCode()).isZero();
+    assertThat(response.baseOffset()).isEqualTo(next);
+    assertThat(cluster.world().nowNs() - startNs).isLessThan(1_000 * MS_NS);
+    pass(100);
+    assertOut(1);
+    cluster.kill(1);
+    pass(1_000);
+    assertThat(new Topics(leader(led)).produce("busy", led, Topics.batch(10)).baseOffset())
+        .isEqualTo(next + 1);
+  }
+
+  @Test
+  void aStallThatEndsSoonMakesTheNextVerdictSlower() {
+    cluster = SimulatedQuorum.ofVoters(new SimulatedWorld(8, SHORT_STALLS), 3);
+    start(3, 2);
+    stallFor(1, 550);
+    writeFor(20);
+    assertAllIn();
+    List<PartitionImage> before = partitions();
+
+    stallFor(1, 550);
+    writeFor(5);
+
+    assertThat(partitions()).isEqualTo(before);
+  }
+
+  @Test
+  void oneLongStallDoesNotMarkADiskAsSlow() {
+    start(3, 2);
+    slow(1, 8);
+    slow(2, 3);
+    slow(3, 3);
+    stallFor(1, 7_000);
+    writeFor(6);
+
+    assertAllIn();
+    assertThat(warnings.with("is slow")).isEmpty();
+  }
+
+  @Test
+  void aDiskThatIsOnlyThreeTimesSlowerAgainReturns() {
+    start(3, 2);
+    slow(2, 3);
+    slow(3, 3);
+    slow(1, 300);
+    writeFor(12);
+    assertOut(1);
+
+    slow(1, 9);
+    writeFor(15);
+
+    assertAllIn();
+  }
+
+  private void stallFor(int node, int ms) {
+    cluster.volume(node).setHung(true);
+    IntStream.range(0, 3)
+        .forEach(i -> leader(i).send(9, Topics.request(-1, "busy", Map.of(i, Topics.batch(10)))));
+    pass(ms);
+    cluster.volume(node).setHung(false);
+  }
+
+  @Test
+  void distanceMovesNothing() {
     start(3, 2);
     cluster.link(1, 2).slowBy(300 * MS_NS);
     cluster.link(1, 3).slowBy(300 * MS_NS);
-    for (int syncMs : List.of(1_000, 3_000, 7_000)) {
-      slow(1, syncMs);
-      writeFor(3);
-      slow(1, 0);
-      writeFor(15);
-    }
+    writeFor(30);
 
     assertNothingHasMoved();
     assertThat(warnings.with("is slow")).isEmpty();
@@ -294,13 +379,16 @@ class SlowReplicaTest {
   void theControllerKeepsASlowReplicaThatHasNotHeardOfAPeersDeath() {
     ReplicatedTopic topic = ReplicatedTopic.withMinInSync(2);
     topic.produce(1);
+    topic.cluster.link(SimulatedCluster.CONTROLLER, 1).slowBy(700 * MS_NS);
+    topic.cluster.link(1, SimulatedCluster.CONTROLLER).slowBy(700 * MS_NS);
     topic.disk(1).slowSyncsBy(4_000 * MS_NS);
-    topic.produce(1);
-    topic.cluster.world().runFor(4_500 * MS_NS);
+    topic.cluster.connect(1).send(9, Topics.request(-1, "t", Map.of(0, Topics.batch(10))));
+    topic.cluster.world().runFor(600 * MS_NS);
 
     topic.kill(3);
     topic.pass(4);
 
+    assertThat(warnings.with("has stalled")).hasSize(1);
     assertThat(topic.partition().isr()).containsExactly(1, 2);
   }
 

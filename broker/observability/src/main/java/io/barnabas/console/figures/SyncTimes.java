@@ -1,21 +1,38 @@
 package io.barnabas.console.figures;
 
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.Shard;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.primitive.RawTaggedField;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The sync times of a broker's log directories. Like {@link RemoteStatus}, this is a tagged field
  * of DescribeLogDirs. A request returns the last measurement and starts a new one.
+ *
+ * @param calm the ids of the directories that have just passed a probe, and had no slow write
+ *     lately. Only for {@link #requestAfterProbe}, and never from releases before 0.7.0.
  */
 @Internal
-public record SyncTimes(List<Directory> directories) {
+public record SyncTimes(List<Directory> directories, List<String> calm) {
   private static final int TAG = 10_001;
+  private static final String CALM = "calm ";
+
+  public SyncTimes(List<Directory> directories) {
+    this(directories, List.of());
+  }
+
+  /** Measures a broker's disks. */
+  public interface Source {
+    /** Completes on the asker's shard. */
+    CompletionStage<SyncTimes> get(Shard asker, boolean probesFirst);
+  }
 
   /**
    * One log directory.
@@ -26,9 +43,23 @@ public record SyncTimes(List<Directory> directories) {
   public record Directory(String id, long syncMs, boolean isSlow, String path) {}
 
   public static DescribeLogDirsRequest request() {
+    return request(0);
+  }
+
+  /** Asks for a new measurement. Releases before 0.7.0 take this for {@link #request()}. */
+  public static DescribeLogDirsRequest requestAfterProbe() {
+    return request(1);
+  }
+
+  private static DescribeLogDirsRequest request(int bytes) {
     return new DescribeLogDirsRequest()
         .topics(List.of())
-        .unknownTaggedFields(List.of(new RawTaggedField(TAG, ByteBuffer.allocate(0))));
+        .unknownTaggedFields(List.of(new RawTaggedField(TAG, ByteBuffer.allocate(bytes))));
+  }
+
+  public static boolean wantsProbeFirst(DescribeLogDirsRequest request) {
+    return request.unknownTaggedFields().stream()
+        .anyMatch(it -> it.tag() == TAG && it.bytes().hasRemaining());
   }
 
   public static boolean areAskedIn(DescribeLogDirsRequest request) {
@@ -37,8 +68,10 @@ public record SyncTimes(List<Directory> directories) {
 
   public DescribeLogDirsResponse response() {
     String lines =
-        directories.stream()
-            .map(it -> it.id() + " " + it.syncMs() + " " + it.isSlow() + " " + it.path())
+        Stream.concat(
+                directories.stream()
+                    .map(it -> it.id() + " " + it.syncMs() + " " + it.isSlow() + " " + it.path()),
+                calm.stream().map(id -> CALM + id))
             .collect(Collectors.joining("\n"));
     return new DescribeLogDirsResponse()
         .unknownTaggedFields(
@@ -50,13 +83,20 @@ public record SyncTimes(List<Directory> directories) {
    * directories.
    */
   public static SyncTimes in(DescribeLogDirsResponse response) {
-    return new SyncTimes(
+    List<String> lines =
         response.unknownTaggedFields().stream()
             .filter(it -> it.tag() == TAG)
             .flatMap(it -> StandardCharsets.UTF_8.decode(it.bytes().slice()).toString().lines())
+            .toList();
+    return new SyncTimes(
+        lines.stream()
             .map(line -> line.split(" ", 4))
             .filter(it -> it.length == 4 && it[1].matches("\\d{1,15}"))
             .map(it -> new Directory(it[0], Long.parseLong(it[1]), it[2].equals("true"), it[3]))
+            .toList(),
+        lines.stream()
+            .filter(it -> it.startsWith(CALM))
+            .map(it -> it.substring(CALM.length()))
             .toList());
   }
 }

@@ -80,11 +80,12 @@ public final class FeedReader {
     this.complaint = tasks.timer("metadata feed warning", this::complain);
     this.channel =
         new RequestChannel(
-            shard,
-            transport,
-            leader.address(),
-            ChannelSettings.of(SharedStore.CLIENT_ID),
-            () -> clusterId == null ? null : new NodeIdentity(clusterId, leader.id()));
+                shard,
+                transport,
+                leader.address(),
+                ChannelSettings.of(SharedStore.CLIENT_ID),
+                () -> clusterId == null ? null : new NodeIdentity(clusterId, leader.id()))
+            .reconnectWhenSilent(MAX_WAIT_MS, ANSWER_TIMEOUT_MS, _ -> {});
     this.nodeId = nodeId;
     this.leader = leader;
     this.sink = sink;

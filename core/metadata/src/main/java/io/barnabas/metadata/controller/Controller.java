@@ -9,6 +9,7 @@ import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.node.QuorumFeatures;
+import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.ImageDifference;
@@ -188,6 +189,12 @@ public final class Controller implements ControllerLink {
   @Override
   public ClusterImage image() {
     return image;
+  }
+
+  /** The rules for elections on the current image. */
+  @Internal
+  public Elections elections() {
+    return new Elections(handler.broker(), image);
   }
 
   /** Tells of every image from now on. */

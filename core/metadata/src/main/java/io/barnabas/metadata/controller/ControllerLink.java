@@ -1,5 +1,6 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.ClusterImage;
 import java.util.concurrent.CompletionStage;
 
@@ -22,6 +23,10 @@ public interface ControllerLink {
    * are in the response.
    */
   <R> CompletionStage<R> submit(Command<R> command);
+
+  /** The disk of this node's metadata log has stalled, and the other nodes' disks work. */
+  @Internal
+  default void onDiskStalled() {}
 
   /** Takes no more commands. */
   CompletionStage<Void> close();

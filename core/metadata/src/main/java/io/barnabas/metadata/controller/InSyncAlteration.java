@@ -90,6 +90,13 @@ final class InSyncAlteration {
         elections
             .withInSync(topic, number, members(wish))
             .orElseGet(() -> new PartitionChangeRecord().topicId(topic.id()).partitionId(number));
+    Demotion.successorIn(wish).stream()
+        .filter(before.changedBy(record).isr()::contains)
+        .forEach(record::leader);
+    if (Demotion.needsNewEpoch(wish)) {
+      record.leader(before.changedBy(record).leader());
+    }
+
     if (wish.leaderRecoveryState() != before.leaderRecoveryState()) {
       record.leaderRecoveryState(wish.leaderRecoveryState());
     }
@@ -134,7 +141,8 @@ final class InSyncAlteration {
     boolean isRecovering = wish.leaderRecoveryState() != 0;
     if (!isSet
         || !partition.replicas().containsAll(members)
-        || !members.contains(partition.leader())
+        || members.isEmpty()
+        || !(members.contains(partition.leader()) || Demotion.is(wish))
         || (isRecovering && (members.size() > 1 || partition.leaderRecoveryState() == 0))) {
       return ErrorCode.INVALID_REQUEST;
     }

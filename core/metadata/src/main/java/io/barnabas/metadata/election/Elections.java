@@ -111,18 +111,24 @@ public final class Elections {
   }
 
   /**
-   * Whether a partition can do without a replica that works. Two must stay in sync whatever the
-   * minimum is, or one failure would take it offline. A reassignment needs all that it keeps.
+   * Whether a partition can do without a replica. A reassignment needs all working replicas that it
+   * keeps.
    *
    * @param isFit which of the others count
    */
   @Internal
-  public boolean canSpare(TopicImage topic, int number, int broker, IntPredicate isFit) {
+  public boolean canSpare(
+      TopicImage topic, int number, int broker, IntPredicate isFit, Remainder remainder) {
     ReplicaSet replicas = topic.partitions().get(number).replicaSet();
     boolean isReassigned = !replicas.adding().isEmpty() || !replicas.removing().isEmpty();
     long others = replicas.isr().stream().filter(allBut(broker).and(isFit)::test).count();
-    return (!isReassigned || replicas.removing().contains(broker))
-        && others >= Math.max(2, rules(topic).minInsyncReplicas());
+    int minimum = Math.clamp(rules(topic).minInsyncReplicas(), 1, replicas.replicas().size());
+    return switch (remainder) {
+      case TWO ->
+          (!isReassigned || replicas.removing().contains(broker)) && others >= Math.max(2, minimum);
+      case MINIMUM -> others >= minimum;
+      case ONE -> others >= 1;
+    };
   }
 
   private static boolean counts(PartitionImage partition, int broker, int forgetful) {

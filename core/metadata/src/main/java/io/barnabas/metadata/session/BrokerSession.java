@@ -1,14 +1,18 @@
 package io.barnabas.metadata.session;
 
+import io.barnabas.environment.task.EarlyVerdict;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** The active controller's liveness state for one broker registration. */
 final class BrokerSession {
   /** The connection id of the broker in the controller's own process. */
   static final long IN_PROCESS = Long.MIN_VALUE;
 
+  private static final long LATE_HEARTBEAT_MS =
+      FailureDetection.FAST_HEARTBEAT_MS + EarlyVerdict.LATE_JUDGE_MS;
   private static final long NO_CONNECTION = Long.MIN_VALUE + 1;
 
   /**
@@ -18,6 +22,11 @@ final class BrokerSession {
   static final int MAX_DUPLICATES = 16;
 
   private final long epoch;
+  private final boolean isFast;
+  private final EarlyVerdict verdict;
+
+  /** On the reports of other brokers. Trouble on the way to the controller does not slow it. */
+  private final EarlyVerdict cutVerdict;
 
   /**
    * Incarnations whose registration was rejected. They become duplicates once a later heartbeat
@@ -28,6 +37,9 @@ final class BrokerSession {
   private final Set<Uuid> duplicates = new HashSet<>();
   private long ageMs;
   private long progressAtMs;
+  private long stalledMs;
+  private boolean wasCaughtUp = true;
+  private boolean isBarred;
   private long appliedOffset = -1;
   private long handOverOffset = Long.MAX_VALUE;
 
@@ -35,7 +47,10 @@ final class BrokerSession {
   private long silentMs;
 
   private long sinceHeartbeatMs;
-  private long lastIntervalMs;
+
+  /** Time since the last heartbeat that came late. */
+  private long punctualMs = Long.MAX_VALUE / 2;
+
   private long heartbeats;
   private int unansweredHeartbeats;
 
@@ -43,6 +58,8 @@ final class BrokerSession {
   private long connection = NO_CONNECTION;
 
   private boolean isFencing;
+  private boolean isDemoted;
+  private boolean isConfirming;
   private boolean isPredecessor;
   private boolean isProbed;
   private boolean isProbedAlive;
@@ -53,8 +70,35 @@ final class BrokerSession {
   /** A probe was refused, and no heartbeat has come since. */
   private boolean isRefused;
 
-  BrokerSession(long epoch) {
+  /**
+   * @param isFast whether the broker and this controller have opted in to early verdicts
+   */
+  BrokerSession(long epoch, boolean isFast, Supplier<EarlyVerdict> verdicts) {
     this.epoch = epoch;
+    this.isFast = isFast;
+    verdict = verdicts.get();
+    cutVerdict = verdicts.get();
+  }
+
+  boolean isFast() {
+    return isFast;
+  }
+
+  EarlyVerdict verdict() {
+    return verdict;
+  }
+
+  EarlyVerdict cutVerdict() {
+    return cutVerdict;
+  }
+
+  boolean isInProcess() {
+    return connection == IN_PROCESS;
+  }
+
+  /** Whether this controller has reached the broker's listener, now or before. */
+  boolean isReachable() {
+    return isReachable;
   }
 
   long epoch() {
@@ -69,9 +113,9 @@ final class BrokerSession {
     return sinceHeartbeatMs;
   }
 
-  /** Returns the time between the last two heartbeats. */
-  long lastIntervalMs() {
-    return lastIntervalMs;
+  /** Whether no heartbeat has been late for so long. A broker with Kafka's interval never is. */
+  boolean isPunctualFor(long ms) {
+    return !isFast || (punctualMs >= ms && sinceHeartbeatMs < LATE_HEARTBEAT_MS);
   }
 
   /** Whether the broker has sent a heartbeat to this controller. */
@@ -121,6 +165,15 @@ final class BrokerSession {
     return !isReachable && connection >= 0 && Long.bitCount(heartbeats) == 1;
   }
 
+  /** Whether a probe of another broker is to confirm this one's death. */
+  boolean isConfirming() {
+    return isConfirming;
+  }
+
+  void setConfirming(boolean confirms) {
+    isConfirming = confirms;
+  }
+
   void markPredecessor() {
     isPredecessor = true;
   }
@@ -162,7 +215,11 @@ final class BrokerSession {
     isRefused = false;
     connection = by;
     duplicates.addAll(rejected);
-    lastIntervalMs = isHeard() ? sinceHeartbeatMs : 0;
+    if (isHeard() || isFencing || isDemoted) {
+      verdict.onRecovery(Math.max(silentMs, sinceHeartbeatMs));
+    }
+    punctualMs = isHeard() && sinceHeartbeatMs >= LATE_HEARTBEAT_MS ? 0 : punctualMs;
+    isDemoted &= stalledMs > 0;
     sinceHeartbeatMs = 0;
     heartbeats++;
     unansweredHeartbeats++;
@@ -179,6 +236,24 @@ final class BrokerSession {
     isFencing = true;
   }
 
+  void onDemoted() {
+    isDemoted = true;
+  }
+
+  /** Whether the broker was taken out of the ISRs that can spare it, and has not recovered. */
+  boolean isDemoted() {
+    return isDemoted;
+  }
+
+  void keepFencedWhileStalled() {
+    isBarred = true;
+  }
+
+  /** Whether the broker's heartbeats must not unfence it. */
+  boolean isBarred() {
+    return isBarred;
+  }
+
   /** Whether fencing was requested since the last heartbeat. */
   boolean isFencing() {
     return isFencing;
@@ -193,10 +268,14 @@ final class BrokerSession {
 
   /** Records the broker's applied metadata offset, given the current committed offset. */
   void onMetadataOffset(long applied, long committed) {
-    if (applied != appliedOffset || applied >= committed) {
-      appliedOffset = applied;
+    boolean hasProgressed = applied != appliedOffset || applied >= committed;
+    if (hasProgressed || wasCaughtUp) {
       progressAtMs = ageMs;
     }
+    isBarred &= !hasProgressed;
+    appliedOffset = applied;
+    wasCaughtUp = applied >= committed;
+    stalledMs = ageMs - progressAtMs;
   }
 
   boolean hasApplied(long offset) {
@@ -212,9 +291,11 @@ final class BrokerSession {
     return handOverOffset;
   }
 
-  /** For how long the broker has been behind the metadata log without applying any of it. */
+  /**
+   * For how long its heartbeats have shown the broker behind the metadata log, without progress.
+   */
   long stalledMs() {
-    return ageMs - progressAtMs;
+    return stalledMs;
   }
 
   /**
@@ -223,6 +304,7 @@ final class BrokerSession {
    */
   void pass(long ms, boolean isFenced) {
     ageMs += isFenced ? 0 : ms;
+    punctualMs += ms;
     if (unansweredHeartbeats == 0) {
       silentMs += ms;
       sinceHeartbeatMs += ms;

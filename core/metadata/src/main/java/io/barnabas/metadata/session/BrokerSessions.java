@@ -1,7 +1,9 @@
 package io.barnabas.metadata.session;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.task.EarlyVerdict;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.controller.Command;
@@ -16,10 +18,13 @@ import io.barnabas.protocol.message.BrokerHeartbeatResponse;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import io.barnabas.protocol.primitive.Uuid;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +36,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Listens for the heartbeats of brokers in other processes, and fences those that are silent for
  * too long. One whose connections close is probed: if a listener that worked refuses now, its
- * process is dead, and it is fenced at once. To be used on the controller's shard.
+ * process is dead, and it is fenced at once. {@link BrokerJudge} may act before a session has
+ * expired. To be used on the controller's shard.
  */
 public final class BrokerSessions {
   private static final Logger log = LoggerFactory.getLogger(BrokerSessions.class);
@@ -41,20 +47,13 @@ public final class BrokerSessions {
 
   private static final long MS_NS = 1_000_000;
   private static final long TICK_MS = 100;
+  private static final String DEAD = "its listener refuses connections";
 
   /** What is left of its session to a broker whose silence has caused the election. */
   private static final long GRACE_MS = 500;
 
   /** By Kafka's defaults. A controller does not know the interval that a broker was given. */
   private static final int HEARTBEATS_PER_SESSION = 4;
-
-  /**
-   * A change of many partitions keeps a healthy broker busy, so the short session grows with them.
-   */
-  private static final int PARTITIONS_PER_TICK = 1_000;
-
-  /** A broker whose disk hangs still sends heartbeats, but never learns that it was elected. */
-  private static final long MAX_METADATA_STALL_MS = 10_000;
 
   private final Shard shard;
   private final Controller controller;
@@ -70,6 +69,7 @@ public final class BrokerSessions {
 
   private final ReachedBrokers reached;
   private Tasks tasks;
+  private BrokerJudge judge;
   private boolean isTicking;
   private long tickedNs;
   private long followedNs;
@@ -100,6 +100,11 @@ public final class BrokerSessions {
     this.probe = probe;
     this.reached = new ReachedBrokers(probe);
     this.tasks = new Tasks(shard);
+    this.judge = newJudge();
+  }
+
+  private BrokerJudge newJudge() {
+    return new BrokerJudge(shard.clock(), controller, timeoutMs, sessions, this::fence);
   }
 
   /** Learns from now on whose listeners this node reaches, for the time when it is elected. */
@@ -228,7 +233,7 @@ public final class BrokerSessions {
       return false;
     }
     boolean isReturning = isOwn || isSameNode(known, request);
-    if (!known.isFenced()) {
+    if (!known.isFenced() && !session.isDead()) {
       // A clone with the same directories and addresses may be faster than the first probe.
       boolean mayBeAlive = session.isLookingForController() || !(isOwn || session.isProbed());
       return session.isHeard() || mayBeAlive || !isReturning;
@@ -256,13 +261,14 @@ public final class BrokerSessions {
       BrokerHeartbeatRequest request, long connection) {
     CompletionStage<BrokerHeartbeatResponse> response =
         controller.submit(
-            new Command.BrokerHeartbeat(isStalled(request) ? request.wantFence(true) : request));
+            new Command.BrokerHeartbeat(isBarred(request) ? request.wantFence(true) : request));
     BrokerRegistration broker = controller.image().brokers().get(request.brokerId());
     if (broker == null || broker.epoch() != request.brokerEpoch() || !controller.isLeading()) {
       return response.whenComplete((_, _) -> watch(request.brokerId()));
     }
     BrokerSession session = sessionOf(broker);
     session.onHeartbeat(connection);
+    PeerReport.in(request).ifPresent(report -> judge.onReport(broker.id(), report));
     if (session.isDueForProbe()) {
       note(broker, probe.probeOnce(broker));
     }
@@ -289,23 +295,19 @@ public final class BrokerSessions {
             .allMatch(it -> it.hasApplied(handOver));
   }
 
-  private boolean isStalled(BrokerHeartbeatRequest request) {
-    BrokerRegistration broker = controller.image().brokers().get(request.brokerId());
+  private boolean isBarred(BrokerHeartbeatRequest request) {
     BrokerSession session = sessions.get(request.brokerId());
-    if (broker == null || session == null || session.epoch() != request.brokerEpoch()) {
+    if (session == null || session.epoch() != request.brokerEpoch()) {
       return false;
     }
     session.onMetadataOffset(request.currentMetadataOffset(), controller.image().offset());
-    long overdueMs = session.stalledMs() - MAX_METADATA_STALL_MS;
-    // Each partition adds a millisecond.
-    boolean isStalled = isFast(broker) && overdueMs >= 0 && overdueMs >= partitionCount();
-    if (isStalled && !broker.isFenced()) {
-      log.warn(
-          "Broker {} is fenced: it has applied no metadata for {} ms; its disk may hang",
-          broker.id(),
-          session.stalledMs());
-    }
-    return isStalled;
+    return session.isBarred();
+  }
+
+  /** Whether a broker is in service, but should not be given the leadership of an ISR now. */
+  @Internal
+  public boolean suspects(int broker, List<Integer> isr) {
+    return judge.suspects(broker, isr);
   }
 
   /** A heartbeat that came just before the election may be decided after it. */
@@ -324,7 +326,11 @@ public final class BrokerSessions {
     }
     BrokerSession session = sessions.get(broker.id());
     if (session == null || session.epoch() != broker.epoch()) {
-      session = new BrokerSession(broker.epoch());
+      session =
+          new BrokerSession(
+              broker.epoch(),
+              isFast(broker),
+              () -> new EarlyVerdict(shard.clock(), FailureDetection.FAST_SESSION_MS, timeoutMs));
       sessions.put(broker.id(), session);
     }
     return session;
@@ -337,62 +343,42 @@ public final class BrokerSessions {
   private void tick() {
     long nowNs = shard.clock().monotonicNs();
     // A late tick means that this process was paused, and what brokers sent is still to be read.
-    long listenedMs = Math.min((nowNs - tickedNs) / MS_NS, 2 * tickMs());
+    long passedMs = (nowNs - tickedNs) / MS_NS;
+    long listenedMs = Math.min(passedMs, 2 * tickMs());
     tickedNs = nowNs;
     Map<Integer, BrokerRegistration> brokers = controller.image().brokers();
     sessions.keySet().retainAll(brokers.keySet());
     heartbeatNs.keySet().retainAll(brokers.keySet());
+    Defects.guard(() -> judge.review(passedMs - tickMs()));
     Defects.guardEach(brokers.values(), broker -> check(broker, listenedMs));
   }
 
   private void check(BrokerRegistration broker, long listenedMs) {
     BrokerSession session = sessions.get(broker.id());
     if (session != null) {
-      if (!broker.isFenced() && isOver(broker, session)) {
-        fence(broker.id(), session, "silent for " + session.silentMs() + " ms");
+      if (!broker.isFenced() && session.silentMs() >= timeoutMs) {
+        fence(broker.id(), "silent for " + session.silentMs() + " ms");
+      } else if (!broker.isFenced()) {
+        fenceIfDead(broker.id(), session);
       }
       session.pass(listenedMs, broker.isFenced());
     }
-  }
-
-  private boolean isOver(BrokerRegistration broker, BrokerSession session) {
-    // On a slow link every heartbeat is late.
-    long overdueMs =
-        session.silentMs()
-            - Math.max(FailureDetection.FAST_SESSION_MS, 2 * session.lastIntervalMs());
-    return session.silentMs() >= timeoutMs
-        || (overdueMs >= 0
-            && isFast(broker)
-            && hasShortSession(session)
-            && overdueMs >= partitionCount() / PARTITIONS_PER_TICK * TICK_MS);
-  }
-
-  /** One that has not found this controller yet has the long session, unless it looks dead. */
-  private boolean hasShortSession(BrokerSession session) {
-    if (session.isHeard() || session.isLookingForController()) {
-      return session.isHeard();
-    }
-    return session.isPredecessor()
-        || (session.isRefused()
-            && sessions.values().stream().anyMatch(BrokerSession::provesProbes));
   }
 
   private boolean isFast(BrokerRegistration broker) {
     return shortensSessions && FailureDetection.isFast(broker);
   }
 
-  private long partitionCount() {
-    return controller.image().topics().all().stream()
-        .mapToLong(topic -> topic.partitions().size())
-        .sum();
-  }
-
   /**
    * A broker is fenced as if it had asked for it. If that fails, its next session ends the same.
    */
-  private void fence(int id, BrokerSession session, String why) {
+  private void fence(int id, String why) {
     BrokerRegistration broker = controller.image().brokers().get(id);
-    if (broker == null || broker.epoch() != session.epoch() || broker.isFenced()) {
+    BrokerSession session = sessions.get(id);
+    if (broker == null
+        || session == null
+        || broker.epoch() != session.epoch()
+        || broker.isFenced()) {
       return;
     }
     log.warn("Broker {} is fenced: {}", id, why);
@@ -450,10 +436,46 @@ public final class BrokerSessions {
         });
   }
 
+  /**
+   * A firewall that rejects this node's packets makes all brokers look dead, so another broker must
+   * first accept a probe.
+   */
   private void fenceIfDead(int id, BrokerSession session) {
-    if (sessions.get(id) == session && session.isDead() && !session.isFencing()) {
-      fence(id, session, "its listener refuses connections");
+    if (sessions.get(id) != session
+        || !session.isDead()
+        || session.isFencing()
+        || session.isConfirming()) {
+      return;
     }
+    List<BrokerRegistration> others =
+        controller.image().brokers().values().stream()
+            .filter(it -> it.id() != id && it.isInService())
+            .filter(it -> sessionOf(it).isReachable() && !sessionOf(it).isInProcess())
+            .toList();
+    Optional<BrokerRegistration> witness =
+        others.stream()
+            .filter(it -> !sessionOf(it).isRefused())
+            .min(Comparator.comparingLong(it -> sessionOf(it).silentMs()));
+    if (others.isEmpty()) {
+      fence(id, DEAD);
+    }
+    witness.ifPresent(it -> confirmDeath(id, session, it));
+  }
+
+  private void confirmDeath(int id, BrokerSession session, BrokerRegistration witness) {
+    BrokerSession ofWitness = sessionOf(witness);
+    session.setConfirming(true);
+    Stages.whenDone(
+        probe.probeOnce(witness),
+        (result, _) -> {
+          session.setConfirming(false);
+          if (result == BrokerProbe.Result.GONE) {
+            ofWitness.onProbed(result);
+            fenceIfDead(id, session);
+          } else if (sessions.get(id) == session && session.isDead()) {
+            fence(id, DEAD);
+          }
+        });
   }
 
   /** Fences nobody any more, until it begins anew. */
@@ -465,5 +487,6 @@ public final class BrokerSessions {
     heartbeatNs.clear();
     starting.clear();
     followers.clear();
+    judge = newJudge();
   }
 }

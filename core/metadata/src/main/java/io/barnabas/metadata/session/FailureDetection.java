@@ -1,5 +1,6 @@
 package io.barnabas.metadata.session;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.FeatureRange;
@@ -37,6 +38,17 @@ public record FailureDetection(BrokerConfig config) {
   /** Returns how long this broker can go without a heartbeat before it may be fenced. */
   public int ownSessionMs() {
     return agrees() ? FAST_SESSION_MS : config.cluster().sessionTimeoutMs();
+  }
+
+  /**
+   * Whether this broker tells the controller which brokers it can't reach. With a long fetch wait
+   * it would notice that too late, and a configured lag time is to hold.
+   */
+  @Internal
+  public boolean reportsPeers() {
+    return agrees()
+        && isLeftToUs("replica.lag.time.max.ms")
+        && config.replication().fetchWaitMaxMs() <= FAST_SESSION_MS / 2;
   }
 
   /** Whether this controller uses the fast session timeout for brokers that opt in. */

@@ -3,6 +3,7 @@ package io.barnabas.metadata.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.controller.node.ReplicaDirectories;
+import io.barnabas.metadata.election.Remainder;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
@@ -104,7 +105,7 @@ class ReleasedStateTest {
 
   @Test
   void theConditionOfADirectoryAssignment() {
-    assertThat(ReplicaDirectories.ifSpare()).isEqualTo(field(10_000, ""));
+    assertThat(ReplicaDirectories.ifSpare(Remainder.TWO)).isEqualTo(field(10_000, ""));
   }
 
   @Test

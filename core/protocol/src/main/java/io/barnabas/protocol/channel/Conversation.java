@@ -7,6 +7,7 @@ import io.barnabas.environment.OutboundConnection.AnswerHandler;
 import io.barnabas.environment.OutboundConnection.LentFrame;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.RequestFrame;
 import io.barnabas.protocol.ResponseFrame;
@@ -17,11 +18,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Asks over one connection, from its opening to its end, and sorts out the answers. One shard. */
 final class Conversation implements AnswerHandler {
   private final String clientId;
   private final Consumer<IOException> onEnd;
+  private final @Nullable SilenceWatch silence;
   private final OutboundConnection connection;
   private final ArrayDeque<Sent> inFlight = new ArrayDeque<>();
   private int nextCorrelationId;
@@ -39,7 +42,9 @@ final class Conversation implements AnswerHandler {
       Shard shard,
       InetSocketAddress address,
       String clientId,
+      @Nullable SilenceWatch silence,
       Consumer<IOException> onEnd) {
+    this.silence = silence;
     this.clientId = clientId;
     this.onEnd = onEnd;
     connection = transport.connect(shard, address, this);
@@ -63,6 +68,9 @@ final class Conversation implements AnswerHandler {
     }
     if (request.isAnswered()) {
       inFlight.add(new Sent(request, version, correlationId));
+      if (silence != null && inFlight.size() == 1) {
+        silence.onWaiting(this);
+      }
     }
     connection.send(frame);
     if (!request.isAnswered()) {
@@ -86,7 +94,7 @@ final class Conversation implements AnswerHandler {
       if (first == null || first.correlationId() != answered) {
         throw new MalformedMessageException("there is no request for response " + answered);
       }
-      inFlight.remove();
+      removeFirst();
       first.request().complete(first.version(), frame);
     } catch (MalformedMessageException e) {
       frame.release().run();
@@ -96,6 +104,29 @@ final class Conversation implements AnswerHandler {
       }
       end(cause);
     }
+  }
+
+  private void removeFirst() {
+    if (silence != null) {
+      silence.onResponse(this);
+    }
+    inFlight.remove();
+    if (silence != null && isWaiting()) {
+      silence.onWaiting(this);
+    }
+  }
+
+  long reads() {
+    return connection.reads();
+  }
+
+  boolean isWaiting() {
+    return !inFlight.isEmpty();
+  }
+
+  /** Whether the next response is that to ApiVersions, which a peer sends at once. */
+  boolean awaitsVersions() {
+    return isWaiting() && inFlight.element().request().api() == ApiKey.API_VERSIONS;
   }
 
   /** Closes the connection. Answers come in order, so none comes after one that does not. */

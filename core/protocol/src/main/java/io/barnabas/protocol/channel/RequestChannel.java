@@ -23,6 +23,7 @@ import java.net.ProtocolException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,7 @@ public final class RequestChannel {
   private final Task reconnect;
   private @Nullable Conversation conversation;
   private @Nullable ServedVersions versions;
+  private @Nullable SilenceWatch silence;
   private int failures;
   private long notBeforeNs;
 
@@ -84,6 +86,24 @@ public final class RequestChannel {
     this.tasks = new Tasks(shard);
     this.reconnect = tasks.timer("reconnect", this::open);
     notBeforeNs = shard.clock().monotonicNs();
+  }
+
+  /**
+   * Ends a connection that is silent while the peer responds on a new one. Its requests fail with a
+   * {@link RequestTimeoutException}. Call this before the first request.
+   *
+   * @param waitMs how long the peer may hold a request back; the requests' timeout if repeating a
+   *     request could change its result
+   * @param maxMs the longest silence to bear from a peer that has often been slow
+   * @param onReachable told false when the peer fails to respond, and true when it responds again
+   */
+  @Internal
+  public RequestChannel reconnectWhenSilent(
+      long waitMs, long maxMs, Consumer<Boolean> onReachable) {
+    ChannelSettings ofProbe = ChannelSettings.of(SilenceWatch.PROBE_CLIENT_ID);
+    Supplier<RequestChannel> probes = () -> new RequestChannel(shard, transport, address, ofProbe);
+    silence = new SilenceWatch(shard, waitMs, maxMs, probes, onReachable);
+    return this;
   }
 
   public InetSocketAddress address() {
@@ -141,13 +161,32 @@ public final class RequestChannel {
       request.fail(new ConnectException("The channel is closed"));
     } else if (conversation != null && versions != null) {
       deadlines.watch(request.deadlineNs());
-      converse(request, conversation, versions);
+      if (silence != null && silence.wantsPing(conversation)) {
+        ping(conversation, versions, request, silence.holdsRequests());
+      } else {
+        converse(request, conversation, versions);
+      }
     } else {
       deadlines.watch(request.deadlineNs());
       waiting.add(request);
       connect();
     }
     return request.answer();
+  }
+
+  private void ping(
+      Conversation open, ServedVersions served, PendingRequest<?> next, boolean holdsIt) {
+    PendingRequest<ApiVersionsResponse> ping =
+        PendingRequest.copied(
+            new ApiVersionsRequest(), ApiVersionsResponse.class, next.deadlineNs());
+    open.ask(ping, API_VERSIONS_VERSION);
+    if (holdsIt) {
+      versions = null;
+      waiting.add(next);
+      Stages.onSuccess(ping.answer(), response -> begin(open, served));
+    } else {
+      converse(next, open, served);
+    }
   }
 
   private static void converse(
@@ -173,7 +212,7 @@ public final class RequestChannel {
       return;
     }
     Conversation opened =
-        new Conversation(transport, shard, address, settings.clientId(), this::onEnd);
+        new Conversation(transport, shard, address, settings.clientId(), silence, this::onEnd);
     conversation = opened;
     PendingRequest<ApiVersionsResponse> question =
         setupQuestion(new ApiVersionsRequest(), ApiVersionsResponse.class);
@@ -261,6 +300,9 @@ public final class RequestChannel {
   private void onEnd(IOException reason) {
     conversation = null;
     versions = null;
+    if (silence != null) {
+      silence.onEnd();
+    }
     Backoff backoff = new Backoff(settings.backoffMs(), settings.maxBackoffMs());
     notBeforeNs = deadlines.after(backoff.pauseMs(++failures, shard.randomness()));
     takeWaiting().forEach(request -> request.fail(reason));
@@ -298,6 +340,10 @@ public final class RequestChannel {
   /** Closes the connection; what has no answer fails, and so does all that is asked later. */
   public void close() {
     tasks.close();
+    if (silence != null) {
+      silence.close();
+      silence = null;
+    }
     ConnectException reason = new ConnectException("The channel is closed");
     if (conversation != null) {
       conversation.end(reason);

@@ -71,6 +71,11 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
     logIn();
   }
 
+  @Override
+  public long reads() {
+    return connection == null ? 0 : connection.reads();
+  }
+
   private void logIn() {
     isLoggedIn = false;
     Stages.whenDone(

@@ -3,7 +3,13 @@ package io.barnabas.protocol.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.Exchange;
+import io.barnabas.environment.Outbound;
+import io.barnabas.environment.OutboundConnection;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Transport;
+import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.FrameHandler;
+import io.barnabas.environment.Transport.Listening;
 import io.barnabas.environment.simulated.SimulatedLink;
 import io.barnabas.environment.simulated.SimulatedNetwork;
 import io.barnabas.environment.simulated.SimulatedProcess;
@@ -20,6 +26,7 @@ import io.barnabas.protocol.message.HeartbeatResponse;
 import io.barnabas.protocol.message.ListGroupsRequest;
 import io.barnabas.protocol.message.ListGroupsResponse;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,7 +78,10 @@ class RequestChannelTest {
     private static ApiVersionsResponse versions() {
       return new ApiVersionsResponse()
           .apiKeys(
-              List.of(version(ApiKey.HEARTBEAT, 0, 2), version(ApiKey.LIST_GROUPS, 9_000, 9_001)));
+              List.of(
+                  version(ApiKey.API_VERSIONS, 0, 2),
+                  version(ApiKey.HEARTBEAT, 0, 2),
+                  version(ApiKey.LIST_GROUPS, 9_000, 9_001)));
     }
 
     private static ApiVersionsResponse.ApiVersion version(ApiKey api, int lowest, int highest) {
@@ -226,5 +236,100 @@ class RequestChannelTest {
                     }));
     pass(1);
     assertThat(heard).containsExactly((short) 5);
+  }
+
+  @Test
+  void aForgottenConnectionEndsWithinASecondIfANewOneWorks() {
+    channel.reconnectWhenSilent(0, TIMEOUT_MS, isReachable -> {});
+    listen();
+    heartbeat("m", 1);
+    pass(1);
+    world.network().link(here, there).forgetConnections();
+
+    heartbeat("m", 2);
+    pass(1);
+    heartbeat("m", 3);
+    pass(1);
+
+    assertThat(heard).containsExactly((short) 1, RequestTimeoutException.class, (short) 3);
+  }
+
+  @Test
+  void aConnectionThatWasForgottenWhileIdleDoesNotCostTheWholeWait() {
+    channel.reconnectWhenSilent(TIMEOUT_MS, TIMEOUT_MS, isReachable -> {});
+    listen();
+    heartbeat("m", 1);
+    pass(3);
+    world.network().link(here, there).forgetConnections();
+
+    heartbeat("m", 2);
+    pass(1);
+
+    assertThat(heard).containsExactly((short) 1, RequestTimeoutException.class);
+  }
+
+  @Test
+  void aPausedPeerKeepsItsConnectionAndIsReportedUntilItResponds() {
+    channel.reconnectWhenSilent(0, TIMEOUT_MS, heard::add);
+    listen();
+    heartbeat("m", 1);
+    pass(1);
+    server.pause(3 * SECOND_NS / 2);
+
+    heartbeat("m", 2);
+    pass(2);
+
+    assertThat(heard).containsExactly((short) 1, false, true, (short) 2);
+  }
+
+  @Test
+  void aResponseThatIsStillArrivingIsNoSilence() {
+    Transport trickling =
+        new Transport() {
+          @Override
+          public CompletionStage<Listening> listen(
+              InetSocketAddress address, ConnectionAcceptor acceptor) {
+            return client.transport().listen(address, acceptor);
+          }
+
+          @Override
+          public OutboundConnection connect(
+              Shard shard, InetSocketAddress address, OutboundConnection.AnswerHandler handler) {
+            return new Trickling(client.transport().connect(shard, address, handler), world);
+          }
+        };
+    RequestChannel slow =
+        new RequestChannel(
+                client.shards().getFirst(),
+                trickling,
+                SimulatedNetwork.address(PORT),
+                ChannelSettings.of("test"))
+            .reconnectWhenSilent(0, TIMEOUT_MS, heard::add);
+    listen();
+
+    note(
+        () -> slow.ask(new HeartbeatRequest().memberId("silent"), HeartbeatResponse.class, 30_000));
+    pass(20);
+
+    assertThat(heard).isEmpty();
+  }
+
+  /** Seems to receive bytes all the time. */
+  private record Trickling(OutboundConnection connection, SimulatedWorld world)
+      implements OutboundConnection {
+    @Override
+    public void send(Outbound frame) {
+      connection.send(frame);
+    }
+
+    @Override
+    public void close() {
+      connection.close();
+    }
+
+    @Override
+    public long reads() {
+      return world.nowNs();
+    }
   }
 }

@@ -158,7 +158,13 @@ final class LeaderFetcher {
     }
     if (channel == null && address != null) {
       session.replace();
-      channel = brokers.channelTo(leader, address, shard, transport);
+      channel =
+          brokers
+              .channelTo(leader, address, shard, transport)
+              .reconnectWhenSilent(
+                  settings.maxWaitMs(),
+                  settings.timeoutMs(),
+                  it -> brokers.onLeaderReachable(leader, it));
     }
     return channel;
   }

@@ -71,7 +71,10 @@ final class PeerReader {
     }
     if (channel == null || !channel.address().equals(address)) {
       disconnect();
-      channel = brokers.channelTo(peer, address, shard, transport);
+      channel =
+          brokers
+              .channelTo(peer, address, shard, transport)
+              .reconnectWhenSilent(IDLE_MS, settings.timeoutMs(), _ -> {});
     }
     FetchRequest request =
         Fetches.of(wanted.key().topicId(), "", wanted.upTo(settings.partitionMaxBytes()).toWire())

@@ -114,6 +114,10 @@ final class StateReporter {
   /** The last in-sync replica keeps leading as long as its log is readable. */
   private Standing standing() {
     return switch (state) {
+      // The broker compares a hung disk with its peers' before it gives up an open log.
+      case ReplicaState.Suspended(Fault fault)
+          when fault == Fault.OfDisk.HUNG && storage.replica() != null ->
+          Standing.ONLINE;
       case ReplicaState.Suspended _ ->
           (hasFailed() ? life.assignment().replicas().size() > 1 : evidence.hasInSyncPeer())
               ? Standing.SUSPENDED

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs {@link FaultRun} in namespaces of its own, so that no process, link or mount outlives it. It
@@ -31,6 +33,19 @@ class ClusterFaultsTest {
   @Tag("long")
   void clientsSeeNoErrorAndNoAnomalyWhateverHappens() throws IOException, InterruptedException {
     assertNoAnomaly(System.getProperty("faults", ""));
+  }
+
+  /** {@code -Dhiccups.kafka=true} runs Apache Kafka 4.4 instead, for its figures. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("long")
+  void hiccupsLoseNothingAndThoseOfManyElectNobody(boolean hasDedicatedController)
+      throws IOException, InterruptedException {
+    Namespaces.run(
+        HiccupRun.class,
+        folder,
+        Boolean.toString(!Boolean.getBoolean("hiccups.kafka")),
+        Boolean.toString(hasDedicatedController));
   }
 
   private void assertNoAnomaly(String faults) throws IOException, InterruptedException {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,11 +32,17 @@ final class Machine {
   private final BrokerSettings settings;
   private BrokerProcess process;
 
-  /** Starts one of the machines 1 to 3. */
+  /** Starts a machine. Unless the overrides say otherwise, machines 1 to 3 are the controllers. */
   Machine(int id, Path folder, Make make, Map<String, String> overrides) throws IOException {
+    this(id, folder, folder, make, overrides);
+  }
+
+  /** The same, with the disk's image in another folder than the node's settings and output. */
+  Machine(int id, Path device, Path folder, Make make, Map<String, String> overrides)
+      throws IOException {
     this.id = id;
-    disk = XfsDisk.mountedUnder(folder);
-    Map<String, String> configs = new HashMap<>(overrides);
+    disk = XfsDisk.mountedUnder(device);
+    Map<String, String> configs = new HashMap<>();
     configs.put("node.id", Integer.toString(id));
     configs.put("process.roles", "broker,controller");
     configs.put("controller.listener.names", "CONTROLLER");
@@ -43,6 +50,7 @@ final class Machine {
     configs.put("listeners", "PLAINTEXT://%s:9092,CONTROLLER://%s:9093".formatted(host(), host()));
     configs.put("log.dirs", disk.folder().resolve("data").toString());
     configs.put("leader.imbalance.check.interval.seconds", "2");
+    configs.putAll(overrides);
     settings = new BrokerSettings(folder, configs, List.of("-Xmx256m"), make);
     Files.writeString(
         Files.createDirectory(settings.dataFolder()).resolve("meta.properties"),
@@ -71,9 +79,10 @@ final class Machine {
     return BrokerProcess.launch(List.of("nsenter", "--net=/run/netns/node" + id), settings);
   }
 
-  private static void shell(String script) throws IOException {
+  static String shell(String script) throws IOException {
     Command ended = Command.run("", List.of("sh", "-ec", script));
     assertThat(ended.exitCode()).as("%s: %s", script, ended.errors()).isZero();
+    return ended.output();
   }
 
   private String host() {
@@ -139,7 +148,43 @@ final class Machine {
 
   /** Packets to another machine are dropped on the way, without a word. Clients reach both. */
   Repair cutLinkTo(Machine other) throws IOException {
-    String rule = "from %s to %s blackhole".formatted(host(), other.host());
+    return drop("from %s to %s".formatted(host(), other.host()));
+  }
+
+  /** Nothing reaches this machine, and nothing leaves it. */
+  Repair unplug() throws IOException {
+    shell("ip route add blackhole %s/32; ip rule add from %s blackhole".formatted(host(), host()));
+    return () ->
+        shell(
+            "ip route del blackhole %s/32; ip rule del from %s blackhole"
+                .formatted(host(), host()));
+  }
+
+  /** Drops the packets of the connections that are open to another machine. New ones work. */
+  Repair forgetConnectionsTo(Machine other) throws IOException {
+    List<Repair> repairs = new ArrayList<>();
+    String open =
+        shell("ip netns exec node%d ss -Htn state established dst %s".formatted(id, other.host()));
+    for (String line : open.lines().toList()) {
+      String port = line.strip().split("\\s+", -1)[2].replaceAll(".*:", "");
+      repairs.add(drop("from %s ipproto tcp sport %s".formatted(host(), port)));
+      repairs.add(drop("to %s ipproto tcp dport %s".formatted(host(), port)));
+    }
+    assertThat(repairs).isNotEmpty();
+    return () -> {
+      for (Repair it : repairs) {
+        it.run();
+      }
+    };
+  }
+
+  /** Every call to the disk fails, while the process lives. */
+  void failDisk() throws IOException {
+    disk.cutPower();
+  }
+
+  private static Repair drop(String packets) throws IOException {
+    String rule = packets + " blackhole";
     shell("ip rule add " + rule);
     return () -> shell("ip rule del " + rule);
   }

@@ -14,6 +14,7 @@ public final class SimulatedClient {
   private final SimulatedLink linkToClient;
   private final OrderedWay toServer = new OrderedWay();
   private final OrderedWay toClient = new OrderedWay();
+  private final int forgettingsAtStart;
   private @Nullable SimulatedConnection server;
   private boolean open = true;
   private boolean endIsKnown;
@@ -27,6 +28,7 @@ public final class SimulatedClient {
     this.handler = handler;
     this.linkToServer = linkToServer;
     this.linkToClient = linkToClient;
+    forgettingsAtStart = forgettings();
   }
 
   /** Sends a frame, without its length. Lost when the connection breaks before it arrives. */
@@ -123,7 +125,21 @@ public final class SimulatedClient {
   private void add(SimulatedLink link, OrderedWay way, String what, Runnable arrival) {
     long delayNs = world.delays().network(world.randomness()) + link.slowedByNs();
     long arrivalNs = way.arrivalNs(world.nowNs(), delayNs);
-    world.add(arrivalNs, null, what, () -> link.arrive(arrival));
+    world.add(
+        arrivalNs,
+        null,
+        what,
+        () ->
+            link.arrive(
+                () -> {
+                  if (forgettings() == forgettingsAtStart) {
+                    arrival.run();
+                  }
+                }));
+  }
+
+  private int forgettings() {
+    return linkToServer.forgettings() + linkToClient.forgettings();
   }
 
   private static long checksum(byte[] bytes) {

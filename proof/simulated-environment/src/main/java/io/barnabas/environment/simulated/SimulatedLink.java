@@ -1,5 +1,6 @@
 package io.barnabas.environment.simulated;
 
+import io.barnabas.environment.Internal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,6 +14,7 @@ public final class SimulatedLink {
   private final List<Runnable> held = new ArrayList<>();
   private boolean isCut;
   private long slowedByNs;
+  private int forgettings;
 
   /** Nothing arrives any more, also not what is under way. */
   public void cut() {
@@ -26,6 +28,19 @@ public final class SimulatedLink {
     List<Runnable> arrivals = List.copyOf(held);
     held.clear();
     arrivals.forEach(Runnable::run);
+  }
+
+  /**
+   * Nothing arrives any more over the connections that are open now, as when a firewall has lost
+   * its state. New connections work.
+   */
+  @Internal
+  public void forgetConnections() {
+    forgettings++;
+  }
+
+  int forgettings() {
+    return forgettings;
   }
 
   /** Whatever is sent from now on takes so much longer. */

@@ -6,7 +6,9 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -21,6 +23,8 @@ public final class SimulatedNetwork {
   private final Map<Integer, SimulatedListener> listeners = new HashMap<>();
   private final Map<Integer, SimulatedVolume> machines = new HashMap<>();
   private final Map<Way, SimulatedLink> links = new HashMap<>();
+  private final Set<SimulatedVolume> withoutLookUps = new HashSet<>();
+  private final Set<Way> lookedUp = new HashSet<>();
   private int portsGiven;
   private long connections;
   private Consumer<ByteBuffer> observer = _ -> {};
@@ -53,6 +57,40 @@ public final class SimulatedNetwork {
   /** The way from one machine to another, for all connections that processes open between them. */
   public SimulatedLink link(SimulatedVolume from, SimulatedVolume to) {
     return links.computeIfAbsent(new Way(from, to), ignored -> new SimulatedLink());
+  }
+
+  /**
+   * Makes a machine's DNS fail or work. Like the real transport, it remembers earlier addresses.
+   */
+  @Internal
+  public void failLookUps(SimulatedVolume machine, boolean fail) {
+    if (fail) {
+      withoutLookUps.add(machine);
+    } else {
+      withoutLookUps.remove(machine);
+    }
+  }
+
+  /** What a machine knows of the address of another. */
+  enum LookUp {
+    CURRENT,
+    REMEMBERED,
+    FAILED
+  }
+
+  LookUp lookUp(SimulatedVolume from, int port) {
+    Way way = new Way(from, machines.getOrDefault(port, from));
+    if (withoutLookUps.contains(from)) {
+      return lookedUp.contains(way) ? LookUp.REMEMBERED : LookUp.FAILED;
+    }
+    lookedUp.add(way);
+    return LookUp.CURRENT;
+  }
+
+  /** How many connections have been accepted since the start. */
+  @Internal
+  public long acceptedConnections() {
+    return connections;
   }
 
   private record Way(SimulatedVolume from, SimulatedVolume to) {}

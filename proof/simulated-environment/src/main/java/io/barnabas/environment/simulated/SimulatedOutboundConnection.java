@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -18,11 +19,13 @@ import java.util.Arrays;
  */
 final class SimulatedOutboundConnection implements OutboundConnection, ClientHandler {
   private static final byte SPOILED = (byte) 0xdb;
+  private static final int NO_PORT = 0;
 
   private final SimulatedShard shard;
   private final InetSocketAddress address;
   private final AnswerHandler handler;
   private final SimulatedClient client;
+  private final SimulatedNetwork.LookUp lookUp;
   private boolean closed;
 
   SimulatedOutboundConnection(
@@ -33,7 +36,13 @@ final class SimulatedOutboundConnection implements OutboundConnection, ClientHan
     this.shard = shard;
     this.address = address;
     this.handler = handler;
-    client = process.world().network().connect(process.volume(), address.getPort(), this);
+    SimulatedNetwork network = process.world().network();
+    lookUp = network.lookUp(process.volume(), address.getPort());
+    client =
+        network.connect(
+            process.volume(),
+            lookUp == SimulatedNetwork.LookUp.FAILED ? NO_PORT : address.getPort(),
+            this);
   }
 
   boolean isClosed() {
@@ -96,7 +105,13 @@ final class SimulatedOutboundConnection implements OutboundConnection, ClientHan
         () -> {
           if (!closed) {
             closed = true;
-            handler.onClosed(new ConnectException("No connection to " + address));
+            handler.onClosed(
+                switch (lookUp) {
+                  case CURRENT -> new ConnectException("No connection to " + address);
+                  case REMEMBERED ->
+                      new IOException("No connection to " + address + ", and DNS has failed");
+                  case FAILED -> new UnknownHostException(address.getHostString());
+                });
           }
         });
   }

@@ -27,6 +27,7 @@ final class ClusterRun {
   private static final long LIMIT = 60_000 * MS;
   private static final long LOOK = 10 * MS;
   private static final int PARTITIONS = 2;
+  private static final int MAX_PRODUCERS = 6;
 
   private final SimulatedWorld world;
   private final Watch watch = new Watch();
@@ -38,6 +39,7 @@ final class ClusterRun {
   private final ClusterClients clients;
   private final QuorumWitness quorum;
   private int replicationFactor = 3;
+  private int partitionCount = PARTITIONS;
 
   ClusterRun(long seed, ClusterShape shape, Flaws flaws) {
     this(seed, shape, flaws, Map.of());
@@ -47,7 +49,11 @@ final class ClusterRun {
    * @param settings of all brokers, beside those of the shape
    */
   ClusterRun(long seed, ClusterShape shape, Flaws flaws, Map<String, String> settings) {
-    world = new SimulatedWorld(seed);
+    this(new SimulatedWorld(seed), shape, flaws, settings);
+  }
+
+  ClusterRun(SimulatedWorld world, ClusterShape shape, Flaws flaws, Map<String, String> settings) {
+    this.world = world;
     patience = new Patience(world, watch, LIMIT);
     cluster = new SimulatedCluster(world, watch, shape, flaws, settings);
     chance = world.randomness().fork();
@@ -58,6 +64,12 @@ final class ClusterRun {
   /** Before the start: the topic gets so many replicas instead of three. */
   ClusterRun withReplicas(int count) {
     replicationFactor = count;
+    return this;
+  }
+
+  /** Before the start: the topic gets so many partitions. */
+  ClusterRun withPartitions(int count) {
+    partitionCount = count;
     return this;
   }
 
@@ -93,7 +105,7 @@ final class ClusterRun {
     CreatableTopic wanted =
         new CreatableTopic()
             .name(TOPIC)
-            .numPartitions(PARTITIONS)
+            .numPartitions(partitionCount)
             .replicationFactor((short) Math.min(replicationFactor, cluster.brokers().size()));
     if (cluster.partition(TOPIC, 0) == null) {
       clients
@@ -114,7 +126,7 @@ final class ClusterRun {
         node -> node.knows(image -> image.topics().find(TOPIC) != null),
         "does not hear of the topic");
     TopicImage topic = Objects.requireNonNull(cluster.image().topics().find(TOPIC));
-    for (int index = 0; index < PARTITIONS; index++) {
+    for (int index = 0; index < partitionCount; index++) {
       partitions.add(SimulatedPartition.of(cluster, topic, index));
     }
   }
@@ -147,6 +159,22 @@ final class ClusterRun {
   /** What Kafka would keep available must be available. */
   void ordinaryPhase() {
     new AvailabilityScenario(cluster, clients, partitions, patience).run();
+  }
+
+  /** Starts the nodes, with only such producers as applications have. */
+  HiccupScenario startForHiccups() {
+    cluster.nodes().forEach(ClusterNode::start);
+    requireOfAll(ClusterNode::isReady, "does not start");
+    quorum.start();
+    createTopic();
+    partitions.subList(Math.min(MAX_PRODUCERS, partitions.size()), partitions.size()).clear();
+    partitions.forEach(it -> writers.add(new Writer(clients, it, writers.size())));
+    return new HiccupScenario(
+        world, cluster, quorum, patience, new Producers(clients, cluster, partitions, writers));
+  }
+
+  SimulatedCluster cluster() {
+    return cluster;
   }
 
   /** Runs with a guest as the only client. */

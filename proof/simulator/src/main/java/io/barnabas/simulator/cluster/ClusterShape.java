@@ -99,7 +99,7 @@ public record ClusterShape(
   }
 
   List<Integer> firstVoters() {
-    int first = isCombined ? 1 : FIRST_CONTROLLER_APART;
+    int first = isCombined ? 1 : Math.max(FIRST_CONTROLLER_APART, brokers + 1);
     return IntStream.range(first, first + controllers).boxed().toList();
   }
 

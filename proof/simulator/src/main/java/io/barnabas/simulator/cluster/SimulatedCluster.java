@@ -30,6 +30,12 @@ final class SimulatedCluster implements Routes {
   private static final Logger LOG = LoggerFactory.getLogger(SimulatedCluster.class);
   private static final int TWIN = 500;
 
+  /** Comparing the metadata of more brokers would take most of the time of a large cluster. */
+  private static final int COMPARED_BROKERS = 10;
+
+  /** As the value of {@code broker.rack}, spreads the brokers by their ids. */
+  static final String ONE_OF_THREE_RACKS = "one of three";
+
   private final SimulatedWorld world;
   private final Watch watch;
   private final ClusterShape shape;
@@ -93,13 +99,16 @@ final class SimulatedCluster implements Routes {
         (name, value) -> {
           if (value.isEmpty()) {
             properties.remove(name);
-          } else if (shape.isBroker(id) || name.matches("(balancer|authorizer|allow)\\..*")) {
+          } else if (shape.isBroker(id)
+              || name.matches("(balancer|authorizer|allow|controller|broker.session)\\..*")) {
             properties.put(name, value);
           }
         });
     if (properties.containsKey("replica.selector.class")) {
       properties.put("broker.rack", rackOf(id));
     }
+    properties.computeIfPresent(
+        "broker.rack", (_, rack) -> rack.equals(ONE_OF_THREE_RACKS) ? rackOf(id % 3) : rack);
     properties.put("unclean.leader.election.enable", Boolean.toString(flaws.electsAnyone()));
     return properties;
   }
@@ -120,7 +129,9 @@ final class SimulatedCluster implements Routes {
   }
 
   private void onImage(int node, ClusterImage known) {
-    history.onImage(node, known);
+    if (node <= COMPARED_BROKERS || shape.isController(node)) {
+      history.onImage(node, known);
+    }
     if (known.offset() > image.offset()) {
       if (LOG.isInfoEnabled()) {
         known.topics().all().forEach(this::logChanges);

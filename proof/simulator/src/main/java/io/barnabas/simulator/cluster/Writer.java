@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Writer {
   private static final int VERSION = 13;
   private static final int TIMEOUT_MS = 300;
-  private static final long GIVE_UP_NS = 900_000_000;
+  private static final long GIVE_UP_AFTER_TIMEOUT_NS = 600_000_000;
   private static final int MAX_PAUSE_NS = 40_000_000;
   private static final int MAX_IN_FLIGHT = 3;
   private static final int MAX_RECORDS = 4;
@@ -45,6 +45,8 @@ final class Writer {
   private IntSupplier route;
   private int leader;
   private int nextSequence;
+  private int timeoutMs = TIMEOUT_MS;
+  private long longestWaitNs;
 
   /** A log takes any sequence number from a producer that it does not know yet. */
   private int maxInFlight = 1;
@@ -82,10 +84,12 @@ final class Writer {
   private static final class Batch {
     private final Sender sender;
     private final List<Value> values;
+    private final long createdNs;
     private boolean underWay;
     private boolean failed;
 
-    Batch(Sender sender, List<Value> values) {
+    Batch(Sender sender, List<Value> values, long createdNs) {
+      this.createdNs = createdNs;
       this.sender = sender;
       this.values = values;
     }
@@ -94,6 +98,20 @@ final class Writer {
   /** Where it looks up the leader after a failure, in place of the latest metadata of any node. */
   void routeBy(IntSupplier leaderId) {
     route = leaderId;
+  }
+
+  /** Waits for responses as long as Kafka's clients do by default. */
+  void bePatient() {
+    timeoutMs = 30_000;
+  }
+
+  /** The longest wait for an acknowledgement since the last call, those that go on included. */
+  long takeLongestWaitNs() {
+    long waitNs =
+        Math.max(
+            longestWaitNs, isIdle() ? 0 : clients.nowNs() - unacknowledged.getFirst().createdNs);
+    longestWaitNs = 0;
+    return waitNs;
   }
 
   int inFlight() {
@@ -139,7 +157,7 @@ final class Writer {
     if (retained != null) {
       retained.add(values);
     }
-    Batch batch = new Batch(sender, values);
+    Batch batch = new Batch(sender, values, clients.nowNs());
     unacknowledged.add(batch);
     return batch;
   }
@@ -159,7 +177,7 @@ final class Writer {
         answer -> onAnswer(batch, answer.responses().getFirst().partitionResponses().getFirst()),
         () -> onFailed(batch));
     clients.later(
-        GIVE_UP_NS,
+        timeoutMs * 1_000_000L + GIVE_UP_AFTER_TIMEOUT_NS,
         () -> {
           if (batch.underWay) {
             client.drop();
@@ -174,7 +192,7 @@ final class Writer {
             .records(Outbound.of(BatchFormat.encode(batch.sender, clients.nowMs(), batch.values)));
     return new ProduceRequest()
         .acks((short) -1)
-        .timeoutMs(TIMEOUT_MS)
+        .timeoutMs(timeoutMs)
         .topicData(
             List.of(
                 new TopicProduceData().topicId(partition.topicId()).partitionData(List.of(data))));
@@ -187,6 +205,7 @@ final class Writer {
         batch.underWay = false;
         partition.history().acknowledged(batch.values, answer.baseOffset());
         unacknowledged.remove(batch);
+        longestWaitNs = Math.max(longestWaitNs, clients.nowNs() - batch.createdNs);
         maxInFlight = MAX_IN_FLIGHT;
         clients.countAcknowledged();
       }

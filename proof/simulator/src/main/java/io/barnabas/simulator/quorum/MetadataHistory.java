@@ -23,8 +23,9 @@ public final class MetadataHistory {
 
   /** What is committed up to an offset is the same for everybody, and for ever. */
   public void onImage(int node, ClusterImage image) {
-    Integer other = imageByOffset.putIfAbsent(image.offset(), image.hashCode());
-    if (other != null && other != image.hashCode()) {
+    int hash = image.hashCode();
+    Integer other = imageByOffset.putIfAbsent(image.offset(), hash);
+    if (other != null && other != hash) {
       throw new Violation(
           "Node %d has other metadata at offset %d than others".formatted(node, image.offset()));
     }

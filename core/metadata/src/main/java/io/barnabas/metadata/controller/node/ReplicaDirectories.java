@@ -3,6 +3,7 @@ package io.barnabas.metadata.controller.node;
 import io.barnabas.environment.Internal;
 import io.barnabas.metadata.controller.ControllerResult;
 import io.barnabas.metadata.election.Elections;
+import io.barnabas.metadata.election.Remainder;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
@@ -29,7 +30,8 @@ import java.util.List;
  * one request.
  */
 public final class ReplicaDirectories {
-  private static final int IF_SPARE_TAG = 10_000;
+  /** The tag of each {@link Remainder}, in their order. Releases before 0.7.0 know the first. */
+  private static final int FIRST_IF_SPARE_TAG = 10_000;
 
   private final Elections elections;
   private final ClusterImage image;
@@ -41,12 +43,18 @@ public final class ReplicaDirectories {
   }
 
   /**
-   * Marks a partition whose replica is only slow. Its broker's metadata may be out of date, so the
-   * controller checks that the replica can be spared.
+   * Marks a partition whose replica is only slow or stalled. Its broker's metadata may be out of
+   * date, so the controller checks that the replica can be spared.
    */
   @Internal
-  public static RawTaggedField ifSpare() {
-    return new RawTaggedField(IF_SPARE_TAG, ByteBuffer.allocate(0));
+  public static RawTaggedField ifSpare(Remainder remainder) {
+    int offset =
+        switch (remainder) {
+          case TWO -> 0;
+          case MINIMUM -> 1;
+          case ONE -> 2;
+        };
+    return new RawTaggedField(FIRST_IF_SPARE_TAG + offset, ByteBuffer.allocate(0));
   }
 
   /** Decides AssignReplicasToDirs; errors are given partition by partition. */
@@ -95,10 +103,13 @@ public final class ReplicaDirectories {
     if (!partition.replicas().contains(broker.id())) {
       return ErrorCode.NOT_LEADER_OR_FOLLOWER;
     }
-    if (wanted.unknownTaggedFields().stream().anyMatch(it -> it.tag() == IF_SPARE_TAG)
-        && !elections.canSpare(topic, number, broker.id(), _ -> true)) {
-      return ErrorCode.NOT_ENOUGH_REPLICAS;
+    for (Remainder remainder : Remainder.values()) {
+      if (wanted.unknownTaggedFields().stream().anyMatch(it -> it.tag() == ifSpare(remainder).tag())
+          && !elections.canSpare(topic, number, broker.id(), _ -> true, remainder)) {
+        return ErrorCode.NOT_ENOUGH_REPLICAS;
+      }
     }
+
     elections.withReplicaIn(topic, number, broker, directory).ifPresent(records::add);
     return ErrorCode.NONE;
   }

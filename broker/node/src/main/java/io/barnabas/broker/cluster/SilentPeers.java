@@ -1,0 +1,80 @@
+package io.barnabas.broker.cluster;
+
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
+import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.session.BrokerProbe;
+import io.barnabas.metadata.session.PeerReport;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * Keeps the leaders from which this broker can't fetch, for its heartbeats. A leader that is
+ * replaced is no longer fetched from, so it is probed until it responds. Confined to the home
+ * shard.
+ */
+final class SilentPeers {
+  private static final long PROBE_PAUSE_MS = 500;
+
+  private final Shard home;
+  private final Tasks tasks;
+  private final Supplier<ClusterImage> image;
+  private final BrokerProbe probe;
+  private final Map<Integer, Task> silent = new TreeMap<>();
+
+  SilentPeers(Shard home, Supplier<ClusterImage> image, BrokerProbe probe) {
+    this.home = home;
+    this.tasks = new Tasks(home);
+    this.image = image;
+    this.probe = probe;
+  }
+
+  /** May be called from any shard. */
+  void onFetcherNews(int leader, boolean isReachable) {
+    home.execute(() -> note(leader, isReachable));
+  }
+
+  private void note(int broker, boolean isReachable) {
+    if (isReachable) {
+      Optional.ofNullable(silent.remove(broker)).ifPresent(Task::cancel);
+    } else {
+      silent.computeIfAbsent(
+          broker,
+          _ ->
+              tasks
+                  .loop("silent broker probe", Backoff.fixed(PROBE_PAUSE_MS), () -> probe(broker))
+                  .runIn(PROBE_PAUSE_MS));
+    }
+  }
+
+  private CompletionStage<Long> probe(int id) {
+    BrokerRegistration broker = image.get().brokers().get(id);
+    CompletionStage<Boolean> isSettled =
+        broker == null || broker.isFenced()
+            ? CompletableFuture.completedStage(true)
+            : probe.responds(broker);
+    return isSettled.thenApply(
+        settled -> {
+          if (settled) {
+            note(id, true);
+          }
+          return PROBE_PAUSE_MS;
+        });
+  }
+
+  PeerReport report() {
+    return new PeerReport(new TreeSet<>(silent.keySet()));
+  }
+
+  void close() {
+    tasks.close();
+  }
+}

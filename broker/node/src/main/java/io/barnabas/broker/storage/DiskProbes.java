@@ -1,0 +1,168 @@
+package io.barnabas.broker.storage;
+
+import io.barnabas.broker.cluster.LocalPartitions;
+import io.barnabas.console.figures.SyncTimes;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.replication.InSyncChanges;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * Times syncs in each log directory, for this broker and for those that ask it. Confined to the
+ * home shard, except where noted.
+ */
+final class DiskProbes implements SyncTimes.Source {
+  /** However often others ask, a directory is probed no more often than this. */
+  private static final long MIN_PAUSE_MS = 100;
+
+  /** A calm disk completes a probe in this time, and has had no slow write for {@link #CALM_MS}. */
+  private static final long CALM_SYNC_MS = 100;
+
+  private static final long CALM_MS = 2_000;
+  private static final long RECENT_MS = 10_000;
+
+  private final Shard home;
+  private final LocalPartitions local;
+  private final long diskTimeoutMs;
+  private final Predicate<Path> isSlow;
+  private final Tasks tasks;
+  private final Map<Path, Probed> directories = new ConcurrentSkipListMap<>();
+  private final Map<Path, Long> slowWriteNs = new ConcurrentHashMap<>();
+
+  private record Probed(Path path, Uuid id, SyncProbe probe) {}
+
+  /**
+   * @param isSlow whether a directory has been slow for a while
+   */
+  DiskProbes(Shard home, LocalPartitions local, long diskTimeoutMs, Predicate<Path> isSlow) {
+    this.home = home;
+    this.local = local;
+    this.diskTimeoutMs = diskTimeoutMs;
+    this.isSlow = isSlow;
+    tasks = new Tasks(home);
+  }
+
+  void add(OwnedDirectory directory) {
+    Path path = directory.path();
+    directories.put(path, new Probed(path, directory.id(), new SyncProbe(home, tasks, path)));
+  }
+
+  /** Returns whether it is the first after a calm time. Any thread. */
+  boolean onSlowWrite(Path directory) {
+    long nowNs = home.clock().monotonicNs();
+    Long lastNs = slowWriteNs.put(directory, nowNs);
+    return lastNs == null || nowNs - lastNs >= TimeUnit.MILLISECONDS.toNanos(CALM_MS);
+  }
+
+  /** Whether a write was slow in the last few seconds, or a probe is slow now. Any thread. */
+  boolean hasSlowWrites() {
+    return directories.values().stream()
+        .anyMatch(
+            it -> hadSlowWrite(it, RECENT_MS) || InSyncChanges.isSlow(it.probe().runningMs()));
+  }
+
+  private boolean hadSlowWrite(Probed it, long withinMs) {
+    return slowWriteNs.get(it.path()) instanceof Long timeNs
+        && home.clock().monotonicNs() - timeNs < TimeUnit.MILLISECONDS.toNanos(withinMs);
+  }
+
+  /** Skips a failed directory, because it may be the bare mount point of a missing disk. */
+  CompletionStage<?> start(Path directory) {
+    return directories.get(directory) instanceof Probed it
+            && !tasks.isClosed()
+            && local.logDirWatch().isUsable(directory)
+        ? it.probe().start()
+        : Stages.done();
+  }
+
+  boolean isRunning(Path directory) {
+    return directories.get(directory) instanceof Probed it && it.probe().isRunning();
+  }
+
+  /** See {@link SyncProbe#isFirstSlowOne}. */
+  boolean isFirstSlowOne(Path directory) {
+    return directories.get(directory) instanceof Probed it && it.probe().isFirstSlowOne();
+  }
+
+  /** How long the probe that is under way has lasted. Any thread. */
+  long runningMs(Path directory) {
+    return directories.get(directory) instanceof Probed it ? it.probe().runningMs() : 0;
+  }
+
+  long syncMs(Path directory) {
+    return directories.get(directory) instanceof Probed it ? it.probe().syncMs() : 0;
+  }
+
+  /** Any shard. */
+  @Override
+  public CompletionStage<SyncTimes> get(Shard asker, boolean probesFirst) {
+    return Stages.askLater(asker, home, () -> measure(probesFirst));
+  }
+
+  private CompletionStage<SyncTimes> measure(boolean probesFirst) {
+    List<SyncTimes.Directory> before = statuses();
+    List<CompletionStage<?>> running = new ArrayList<>();
+    directories.values().stream()
+        .filter(
+            it ->
+                !it.probe().hasEndedWithin(MIN_PAUSE_MS) && it.probe().runningMs() <= CALM_SYNC_MS)
+        .forEach(it -> running.add(start(it.path())));
+    if (!probesFirst) {
+      return CompletableFuture.completedStage(new SyncTimes(before));
+    }
+    CompletableFuture<Void> waited = new CompletableFuture<>();
+    Timer limit = home.timers().schedule(CALM_SYNC_MS, () -> waited.complete(null));
+    Stages.runAfter(Stages.all(running), () -> waited.complete(null));
+    return waited.thenApply(
+        _ -> {
+          limit.cancel();
+          return new SyncTimes(
+              statuses(),
+              directories.values().stream()
+                  .filter(this::isCalm)
+                  .map(it -> it.id().toString())
+                  .toList());
+        });
+  }
+
+  private boolean isCalm(Probed it) {
+    return it.probe().hasEndedWithin(MIN_PAUSE_MS + 2 * CALM_SYNC_MS)
+        && it.probe().syncMs() <= CALM_SYNC_MS
+        && !hadSlowWrite(it, CALM_MS)
+        && local.logDirWatch().isUsable(it.path());
+  }
+
+  private List<SyncTimes.Directory> statuses() {
+    return directories.values().stream().map(this::status).toList();
+  }
+
+  /**
+   * Reports a hung directory as slow too, because a write that never completes yields no timing.
+   */
+  private SyncTimes.Directory status(Probed it) {
+    boolean hangs =
+        local.partitions().faults().isHung(it.path()) || it.probe().runningMs() >= diskTimeoutMs;
+    return new SyncTimes.Directory(
+        it.id().toString(),
+        Math.max(it.probe().syncMs(), hangs ? diskTimeoutMs : 0),
+        hangs || isSlow.test(it.path()),
+        it.path().toString());
+  }
+
+  void close() {
+    tasks.close();
+    directories.values().forEach(it -> it.probe().close());
+  }
+}

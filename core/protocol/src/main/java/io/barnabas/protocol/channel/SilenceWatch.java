@@ -1,0 +1,205 @@
+package io.barnabas.protocol.channel;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.barnabas.environment.DeadlineTimer;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.EarlyVerdict;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.protocol.message.ApiVersionsRequest;
+import io.barnabas.protocol.message.ApiVersionsResponse;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ends a connection that is silent although its peer responds on a new one, as when a firewall has
+ * forgotten it. A peer that is paused or unreachable keeps its connection until the requests time
+ * out. Confined to one shard.
+ */
+final class SilenceWatch {
+  static final String PROBE_CLIENT_ID = "connection-probe";
+
+  /** How much later than expected a response may be. */
+  static final long MARGIN_MS = 500;
+
+  /** A peer that resumes responds on both connections, in either order. */
+  private static final long GRACE_MS = 100;
+
+  private static final long PROBE_MS = 1_000;
+  private static final long IDLE_NS = MILLISECONDS.toNanos(1_000);
+  private static final int MAX_DOUBLINGS = 16;
+
+  private final Shard shard;
+  private final long waitMs;
+  private final long maxMs;
+  private final Supplier<RequestChannel> newChannel;
+  private final Consumer<Boolean> onReachable;
+  private final EarlyVerdict verdict;
+  private final DeadlineTimer timer;
+  private @Nullable Conversation watched;
+  private @Nullable RequestChannel probe;
+  private long silentSinceNs;
+  private long dueNs;
+
+  /** When to report the peer. Unlike {@link #dueNs} it is not learned, so all followers agree. */
+  private long reportNs;
+
+  private long reads;
+  private boolean isOverdue;
+  private boolean hasPeerResponded;
+  private boolean isUnreachable;
+
+  /** The connections that were ended in a row. The peer may only be slow with these requests. */
+  private int ended;
+
+  /** See {@link RequestChannel#reconnectWhenSilent}. */
+  SilenceWatch(
+      Shard shard,
+      long waitMs,
+      long maxMs,
+      Supplier<RequestChannel> newChannel,
+      Consumer<Boolean> onReachable) {
+    this.shard = shard;
+    this.waitMs = waitMs;
+    this.maxMs = maxMs;
+    this.newChannel = newChannel;
+    this.onReachable = onReachable;
+    verdict = new EarlyVerdict(shard.clock(), MARGIN_MS, maxMs);
+    timer = new DeadlineTimer(shard, this::expire);
+  }
+
+  /**
+   * Whether to send ApiVersions ahead of the next request. Firewalls forget idle connections, and
+   * the response to ApiVersions is due much sooner than that to the request.
+   */
+  boolean wantsPing(Conversation conversation) {
+    return waitMs > MARGIN_MS
+        && !conversation.isWaiting()
+        && shard.clock().monotonicNs() - silentSinceNs > IDLE_NS;
+  }
+
+  /** Called when a connection begins to wait for its next response. */
+  void onWaiting(Conversation conversation) {
+    watched = conversation;
+    waitSince(conversation, shard.clock().monotonicNs());
+    timer.watch(reportNs);
+  }
+
+  private void waitSince(Conversation conversation, long sinceNs) {
+    silentSinceNs = sinceNs;
+    reads = conversation.reads();
+    long expectedMs = expectedMs(conversation);
+    long marginMs = verdict.timeoutMs() << (conversation.awaitsVersions() ? 0 : ended);
+    dueNs = sinceNs + MILLISECONDS.toNanos(Math.min(expectedMs + marginMs, maxMs));
+    reportNs = sinceNs + MILLISECONDS.toNanos(Math.min(expectedMs + MARGIN_MS, maxMs));
+  }
+
+  /** Whether a request must wait for the ping's response, because it must not be repeated. */
+  boolean holdsRequests() {
+    return waitMs >= maxMs;
+  }
+
+  private long expectedMs(Conversation conversation) {
+    return conversation.awaitsVersions() ? 0 : waitMs;
+  }
+
+  /** Called before the connection takes a response. */
+  void onResponse(Conversation conversation) {
+    long nowNs = shard.clock().monotonicNs();
+    long lateMs = NANOSECONDS.toMillis(nowNs - silentSinceNs) - expectedMs(conversation);
+    // An outage that the probes saw too ended no connection, so it need not slow the watch much.
+    verdict.onRecovery(isOverdue && !hasPeerResponded ? Math.min(lateMs, PROBE_MS) : lateMs);
+    ended = conversation.awaitsVersions() ? ended : 0;
+    silentSinceNs = nowNs;
+    stopProbing();
+    report(true);
+  }
+
+  /** Called when the connection has ended, or could not be made. */
+  void onEnd() {
+    boolean isPeerWell = hasPeerResponded;
+    watched = null;
+    stopProbing();
+    report(isPeerWell);
+  }
+
+  private long expire(long nowNs) {
+    Conversation silent = watched;
+    if (silent == null || !silent.isWaiting() || probe != null) {
+      return DeadlineTimer.NONE;
+    }
+    if (silent.reads() != reads) {
+      // A large response is arriving, however slowly.
+      stopProbing();
+      report(true);
+      waitSince(silent, nowNs - MILLISECONDS.toNanos(Math.min(expectedMs(silent), maxMs / 2)));
+    } else if (!isUnreachable
+        && NANOSECONDS.toMillis(nowNs - reportNs) >= EarlyVerdict.LATE_JUDGE_MS) {
+      // The response may be waiting to be read, and probes would add to this process's load.
+      verdict.onJudgeInDoubt();
+      waitSince(silent, nowNs);
+    }
+    if (nowNs - reportNs < 0) {
+      return reportNs;
+    }
+    report(false);
+    if (nowNs - dueNs < 0) {
+      return dueNs;
+    }
+    if (hasPeerResponded) {
+      ended = Math.min(ended + 1, MAX_DOUBLINGS);
+      silent.end(new RequestTimeoutException("The connection is silent, although a new one works"));
+    } else {
+      isOverdue = true;
+      startProbe(nowNs);
+    }
+    return DeadlineTimer.NONE;
+  }
+
+  /** Each probe is a new connection, because TCP repeats a lost SYN at ever longer intervals. */
+  private void startProbe(long nowNs) {
+    RequestChannel started = newChannel.get();
+    probe = started;
+    long timeoutMs = Math.max(PROBE_MS, NANOSECONDS.toMillis(nowNs - silentSinceNs) / 4);
+    long endNs = timer.after(timeoutMs);
+    Stages.whenDone(
+        started.ask(new ApiVersionsRequest(), ApiVersionsResponse.class, timeoutMs),
+        (response, failure) -> {
+          if (started.equals(probe)) {
+            closeProbe();
+            hasPeerResponded = failure == null;
+            dueNs = hasPeerResponded ? timer.after(GRACE_MS) : endNs;
+            timer.watch(dueNs);
+          }
+        });
+  }
+
+  private void stopProbing() {
+    isOverdue = false;
+    hasPeerResponded = false;
+    closeProbe();
+  }
+
+  private void closeProbe() {
+    RequestChannel open = probe;
+    probe = null;
+    if (open != null) {
+      open.close();
+    }
+  }
+
+  private void report(boolean isReachable) {
+    if (isUnreachable == isReachable) {
+      isUnreachable = !isReachable;
+      onReachable.accept(isReachable);
+    }
+  }
+
+  void close() {
+    watched = null;
+    stopProbing();
+    timer.cancel();
+  }
+}

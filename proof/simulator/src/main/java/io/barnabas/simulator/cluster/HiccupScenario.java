@@ -1,0 +1,174 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.environment.simulated.FaultPlan;
+import io.barnabas.environment.simulated.SimulatedLink;
+import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.simulator.Patience;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Puts a cluster under a light load through a hiccup, and measures what the producers notice. */
+final class HiccupScenario {
+  private static final Logger LOG = LoggerFactory.getLogger(HiccupScenario.class);
+  private static final long MS = 1_000_000;
+
+  /** Longer than Kafka's session, so that a verdict that comes late is seen too. */
+  private static final long AFTERMATH_NS = 11_000 * MS;
+
+  private static final long MAX_STARVED_NS = 3_000 * MS;
+
+  private static final Set<FaultPlan.Kind> READS =
+      EnumSet.of(FaultPlan.Kind.READ, FaultPlan.Kind.LIST, FaultPlan.Kind.OPEN);
+
+  private final SimulatedWorld world;
+  private final SimulatedCluster cluster;
+  private final QuorumWitness quorum;
+  private final Patience patience;
+  private final Producers producers;
+  private boolean wasOffline;
+
+  /**
+   * What the producers and an operator have noticed.
+   *
+   * @param waitsMs each partition's longest wait, the longest first
+   * @param elections how often a partition has changed its leader epoch
+   * @param wasOffline whether a partition has been without a leader
+   */
+  record Effect(List<Long> waitsMs, int elections, boolean wasOffline) {
+    long longestWaitMs() {
+      return waitsMs.getFirst();
+    }
+  }
+
+  HiccupScenario(
+      SimulatedWorld world,
+      SimulatedCluster cluster,
+      QuorumWitness quorum,
+      Patience patience,
+      Producers producers) {
+    this.world = world;
+    this.cluster = cluster;
+    this.quorum = quorum;
+    this.patience = patience;
+    this.producers = producers;
+    producers.start();
+    pass(3_000 * MS);
+  }
+
+  /** Measures what happens during an action. */
+  Effect measure(Runnable action) {
+    producers.takeLongestWaitsMs();
+    int epochs = leaderEpochs();
+    wasOffline = false;
+    action.run();
+    return new Effect(producers.takeLongestWaitsMs(), leaderEpochs() - epochs, wasOffline);
+  }
+
+  Effect run(Hiccup hiccup) {
+    return measure(() -> suffer(hiccup));
+  }
+
+  ClusterNode activeController() {
+    return quorum.activeController();
+  }
+
+  private void suffer(Hiccup hiccup) {
+    List<ClusterNode> victims = hiccup.victims().in(cluster, quorum.activeController());
+    List<ClusterNode> peers = hiccup.peers().in(cluster, quorum.activeController());
+    LOG.info("{} begins for {}", hiccup, victims);
+    victims.forEach(it -> begin(hiccup, it, peers));
+    pass(hiccup.durationMs() * MS);
+    LOG.info("The hiccup ends");
+    for (ClusterNode node : victims) {
+      node.volume().setHung(false);
+      node.setFlaws(FaultPlan.NONE);
+      links(node, peers).forEach(SimulatedLink::heal);
+    }
+    pass(AFTERMATH_NS);
+    cluster.nodes().forEach(it -> world.network().failLookUps(it.volume(), false));
+    awaitWhole();
+  }
+
+  /** Whether the preferred replicas lead again in time. */
+  boolean becomesEvenWithin(long ms) {
+    return patience.waitFor(
+        () -> producers.images().stream().allMatch(it -> it.leader() == it.replicas().getFirst()),
+        ms * MS);
+  }
+
+  private void begin(Hiccup hiccup, ClusterNode node, List<ClusterNode> peers) {
+    switch (hiccup.kind()) {
+      case FORGOTTEN_CONNECTIONS -> links(node, peers).forEach(SimulatedLink::forgetConnections);
+      case NOTHING_LEAVES -> others(node, peers).forEach(it -> link(node, it).cut());
+      case NOTHING_ARRIVES -> others(node, peers).forEach(it -> link(it, node).cut());
+      case CUT -> links(node, peers).forEach(SimulatedLink::cut);
+      case CUT_WITHOUT_LOOK_UPS -> {
+        cluster.nodes().forEach(it -> world.network().failLookUps(it.volume(), true));
+        links(node, peers).forEach(SimulatedLink::cut);
+      }
+      case PAUSE -> node.pause(hiccup.durationMs() * MS);
+      case STARVATION -> starve(node, world.nowNs() + hiccup.durationMs() * MS);
+      case DISK_STALL -> node.volume().setHung(true);
+      case READ_ONLY_DISK ->
+          node.setFlaws(
+              it -> READS.contains(it.kind()) ? FaultPlan.Fault.NONE : FaultPlan.Fault.FAIL);
+    }
+  }
+
+  private void starve(ClusterNode node, long untilNs) {
+    long pauseNs = Math.min(world.randomness().nextLong(MAX_STARVED_NS), untilNs - world.nowNs());
+    if (pauseNs > 0) {
+      node.pause(pauseNs);
+      world.schedule(
+          pauseNs + world.randomness().nextLong(100 * MS),
+          "starvation",
+          () -> starve(node, untilNs));
+    }
+  }
+
+  private static Stream<ClusterNode> others(ClusterNode node, List<ClusterNode> peers) {
+    return peers.stream().filter(it -> !it.equals(node));
+  }
+
+  private Stream<SimulatedLink> links(ClusterNode node, List<ClusterNode> peers) {
+    return others(node, peers).flatMap(it -> Stream.of(link(node, it), link(it, node)));
+  }
+
+  private SimulatedLink link(ClusterNode from, ClusterNode to) {
+    return world.network().link(from.volume(), to.volume());
+  }
+
+  /** Restarts each node in turn. */
+  void restartAll() {
+    for (ClusterNode node : cluster.nodes()) {
+      LOG.info("{} restarts", node);
+      node.restartInOrder();
+      patience.poll(node::isReady, () -> node + " does not start");
+      awaitWhole();
+    }
+    pass(1_000 * MS);
+  }
+
+  void awaitWhole() {
+    patience.poll(
+        () -> producers.images().stream().allMatch(ClusterRun::isWhole),
+        () -> "A replica does not come back into sync: " + producers.images());
+  }
+
+  void pass(long durationNs) {
+    for (long leftNs = durationNs; leftNs > 0; leftNs -= 20 * MS) {
+      patience.pass(Math.min(leftNs, 20 * MS));
+      wasOffline |=
+          producers.images().stream().anyMatch(it -> it.leader() == PartitionImage.NO_LEADER);
+    }
+  }
+
+  private int leaderEpochs() {
+    return producers.images().stream().mapToInt(PartitionImage::leaderEpoch).sum();
+  }
+}
