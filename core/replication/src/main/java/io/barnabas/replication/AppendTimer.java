@@ -25,8 +25,8 @@ final class AppendTimer {
     if (offset < 0 && log.logEndOffset() > log.writtenOffset()) {
       offset = log.logEndOffset();
       sinceNs = world.shard().clock().monotonicNs();
-      if (watched == null
-          && world.inSyncChanges().lateWritesOn(world.shard()) instanceof LateWrites late) {
+      LateWrites late = watched == null ? world.inSyncChanges().lateWritesOn(world.shard()) : null;
+      if (late != null) {
         watched = log;
         late.add(this);
       }

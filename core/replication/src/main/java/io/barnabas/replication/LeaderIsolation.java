@@ -83,7 +83,10 @@ final class LeaderIsolation {
 
   /** Makes the leader count as isolated from now on, even if it still has contact. */
   void onDeposed() {
-    if (!isDeposed) { isDeposed = true; check(); }
+    if (!isDeposed) {
+      isDeposed = true;
+      check();
+    }
   }
 
   /** If no other in-sync replica can be running, the leader has no successor and keeps serving. */

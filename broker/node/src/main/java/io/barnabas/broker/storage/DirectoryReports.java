@@ -203,10 +203,11 @@ public final class DirectoryReports {
       for (var topic : directory.topics()) {
         for (var result : topic.partitions()) {
           int number = result.partitionIndex();
+          Remainder remainder =
+              asked.get(new Replica(directory.id(), topic.topicId(), number, null));
           if (slowDisks != null
-              && result.errorCode() == ErrorCode.NONE.code()
-              && asked.get(new Replica(directory.id(), topic.topicId(), number, null))
-                  instanceof Remainder remainder) {
+              && remainder != null
+              && result.errorCode() == ErrorCode.NONE.code()) {
             TopicImage known = Objects.requireNonNull(image.topics().find(topic.topicId()));
             slowDisks.onDeposed(
                 new TopicPartition(known.name(), number),

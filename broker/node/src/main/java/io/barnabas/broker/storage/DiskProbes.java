@@ -74,35 +74,39 @@ final class DiskProbes implements SyncTimes.Source {
   }
 
   private boolean hadSlowWrite(Probed it, long withinMs) {
-    return slowWriteNs.get(it.path()) instanceof Long timeNs
+    Long timeNs = slowWriteNs.get(it.path());
+    return timeNs != null
         && home.clock().monotonicNs() - timeNs < TimeUnit.MILLISECONDS.toNanos(withinMs);
   }
 
   /** Skips a failed directory, because it may be the bare mount point of a missing disk. */
   CompletionStage<?> start(Path directory) {
-    return directories.get(directory) instanceof Probed it
-            && !tasks.isClosed()
-            && local.logDirWatch().isUsable(directory)
+    Probed it = directories.get(directory);
+    return it != null && !tasks.isClosed() && local.logDirWatch().isUsable(directory)
         ? it.probe().start()
         : Stages.done();
   }
 
   boolean isRunning(Path directory) {
-    return directories.get(directory) instanceof Probed it && it.probe().isRunning();
+    Probed it = directories.get(directory);
+    return it != null && it.probe().isRunning();
   }
 
   /** See {@link SyncProbe#isFirstSlowOne}. */
   boolean isFirstSlowOne(Path directory) {
-    return directories.get(directory) instanceof Probed it && it.probe().isFirstSlowOne();
+    Probed it = directories.get(directory);
+    return it != null && it.probe().isFirstSlowOne();
   }
 
   /** How long the probe that is under way has lasted. Any thread. */
   long runningMs(Path directory) {
-    return directories.get(directory) instanceof Probed it ? it.probe().runningMs() : 0;
+    Probed it = directories.get(directory);
+    return it != null ? it.probe().runningMs() : 0;
   }
 
   long syncMs(Path directory) {
-    return directories.get(directory) instanceof Probed it ? it.probe().syncMs() : 0;
+    Probed it = directories.get(directory);
+    return it != null ? it.probe().syncMs() : 0;
   }
 
   /** Any shard. */

@@ -100,7 +100,8 @@ final class PeerDisks {
 
   /** Whether a broker has responded lately, with or without sync times. */
   boolean responds(int broker) {
-    return peers.get(broker) instanceof Peer peer && isFresh(peer);
+    Peer peer = peers.get(broker);
+    return peer != null && isFresh(peer);
   }
 
   /** Null if the broker has reported none. */
@@ -111,9 +112,8 @@ final class PeerDisks {
 
   /** Whether a directory is known to work well at this moment. */
   boolean isCalm(int broker, Uuid directory) {
-    return peers.get(broker) instanceof Peer peer
-        && isFresh(peer)
-        && peer.calm.contains(keyOf(peer, directory));
+    Peer peer = peers.get(broker);
+    return peer != null && isFresh(peer) && peer.calm.contains(keyOf(peer, directory));
   }
 
   private static String keyOf(Peer peer, Uuid directory) {

@@ -161,7 +161,8 @@ public final class SlowDisks {
   }
 
   private boolean isResting(Path directory) {
-    return restsUntilNs.get(directory) instanceof Long untilNs && nowNs() - untilNs < 0;
+    Long untilNs = restsUntilNs.get(directory);
+    return untilNs != null && nowNs() - untilNs < 0;
   }
 
   /** May be called from any thread. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -156,7 +157,10 @@ final class BrokerJudge {
     IntToLongFunction timeoutMs = timeouts(members, BrokerSession::verdict);
     Set<Integer> well = new TreeSet<>(members.keySet());
     well.removeIf(
-        id -> sessions.get(id) instanceof BrokerSession it && (!it.isHeard() || isTroubled(it)));
+        id ->
+            Optional.ofNullable(members.get(id))
+                .filter(it -> it.isHeard() && !isTroubled(it))
+                .isEmpty());
     Map<Integer, String> ill = new TreeMap<>();
     List<Integer> vouchedFor = new ArrayList<>();
     members.forEach(
@@ -211,10 +215,12 @@ final class BrokerJudge {
             .findFirst()
             .orElse(0L);
     long busyMs = layout().partitions() / PARTITIONS_PER_SILENT_MS;
-    return id ->
-        members.get(id) instanceof BrokerSession session && session.isFast()
-            ? Math.max(verdict.apply(session).timeoutMs(), sharedMs) + busyMs
-            : Long.MAX_VALUE;
+    return id -> {
+      BrokerSession session = members.get(id);
+      return session != null && session.isFast()
+          ? Math.max(verdict.apply(session).timeoutMs(), sharedMs) + busyMs
+          : Long.MAX_VALUE;
+    };
   }
 
   /** Each partition adds a millisecond. */

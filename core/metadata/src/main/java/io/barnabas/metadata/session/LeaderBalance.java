@@ -29,6 +29,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives leadership back to the preferred replicas from time to time, so that a broker that was away
@@ -70,6 +71,8 @@ public final class LeaderBalance {
   }
 
   /**
+   * As above, but spares brokers that are in trouble.
+   *
    * @param isSuspect whether a broker is not to lead an ISR now
    */
   @Internal
@@ -98,11 +101,12 @@ public final class LeaderBalance {
       TopicImage was = before.topics().find(topic.id());
       TopicImage is = after.topics().find(topic.id());
       for (int number : topic.changedPartitions()) {
-        if (was != null
-            && is != null
-            && was.partition(number) instanceof PartitionImage old
-            && isDisplaced(old, is.partitions().get(number))
-            && before.brokers().get(old.leader()) instanceof BrokerRegistration broker) {
+        PartitionImage old = was == null ? null : was.partition(number);
+        BrokerRegistration broker = old == null ? null : before.brokers().get(old.leader());
+        if (is != null
+            && old != null
+            && broker != null
+            && isDisplaced(old, is.partitions().get(number))) {
           displaced.put(broker.id(), broker.epoch());
           returns.runWithin(RETURN_CHECK_MS);
         }
@@ -122,11 +126,7 @@ public final class LeaderBalance {
 
     displaced
         .entrySet()
-        .removeIf(
-            it ->
-                !(image.brokers().get(it.getKey()) instanceof BrokerRegistration broker)
-                    || broker.epoch() != it.getValue()
-                    || broker.isInControlledShutdown());
+        .removeIf(it -> !isSameRun(image.brokers().get(it.getKey()), it.getValue()));
     if (displaced.keySet().stream().noneMatch(controller.elections()::isInService)) {
       wereWell = Set.of();
       return CompletableFuture.completedStage(displaced.isEmpty() ? Task.IDLE : RETURN_CHECK_MS);
@@ -141,6 +141,10 @@ public final class LeaderBalance {
             ? elect(id -> well.contains(id) && earlier.contains(id))
             : Stages.done();
     return elected.thenApply(_ -> displaced.isEmpty() ? Task.IDLE : RETURN_CHECK_MS);
+  }
+
+  private static boolean isSameRun(@Nullable BrokerRegistration broker, long epoch) {
+    return broker != null && broker.epoch() == epoch && !broker.isInControlledShutdown();
   }
 
   private Set<Integer> brokersAwayFromLead() {

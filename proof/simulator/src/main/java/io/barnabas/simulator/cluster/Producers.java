@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Runs writers as Kafka's clients do by default: they wait 30 s for a response, and know of leaders
@@ -48,9 +49,9 @@ final class Producers {
       writer.bePatient();
       writer.routeBy(
           () ->
-              known.get(partition.index()) instanceof MetadataResponsePartition it
-                  ? it.leaderId()
-                  : -1);
+              Optional.ofNullable(known.get(partition.index()))
+                  .map(MetadataResponsePartition::leaderId)
+                  .orElse(-1));
       writer.start();
     }
     refresh();
