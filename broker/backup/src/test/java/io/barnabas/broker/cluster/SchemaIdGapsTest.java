@@ -31,6 +31,7 @@ class SchemaIdGapsTest {
     assertThat(gaps).isZero();
 
     topic.kill(2, 3);
+    topic.pass(1); // until broker 1 has learned that it leads
     topic.produce(1);
     topic.kill(1);
     topic.start(2);
