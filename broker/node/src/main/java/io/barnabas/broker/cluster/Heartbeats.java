@@ -50,7 +50,7 @@ final class Heartbeats {
   private final int nodeId;
   private final long intervalMs;
   private final EarlyVerdict isolation;
-  private final @Nullable SilentPeers peers;
+  private final SilentPeers peers;
   private final boolean isLocal;
   private final CompletableFuture<Void> inService = new CompletableFuture<>();
   private final CompletableFuture<Void> left = new CompletableFuture<>();
@@ -78,7 +78,7 @@ final class Heartbeats {
     this.isolation =
         new EarlyVerdict(
             home.clock(), detection.ownSessionMs(), config.cluster().sessionTimeoutMs());
-    this.peers = detection.reportsPeers() ? peers : null;
+    this.peers = peers;
     this.isLocal = config.cluster().isAlone();
     this.tasks = new Tasks(home);
     this.beats =
@@ -216,7 +216,7 @@ final class Heartbeats {
             .offlineLogDirs(failedDirectories.get())
             .cordonedLogDirs(cordoned)
             .wantShutDown(isLeaving)
-            .unknownTaggedFields(peers == null ? List.of() : List.of(peers.report().field()));
+            .unknownTaggedFields(peers.heartbeatFields());
     return controller
         .submit(new Command.BrokerHeartbeat(request))
         .thenApply(answer -> onAnswer(request, answer))

@@ -1,4 +1,8 @@
 package io.barnabas.broker.cluster;
+import java.util.List;
+import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.metadata.session.FailureDetection;
+import io.barnabas.metadata.config.BrokerConfig;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
@@ -25,13 +29,15 @@ final class SilentPeers {
   private static final long PROBE_PAUSE_MS = 500;
 
   private final Shard home;
+private final boolean isOn;
   private final Tasks tasks;
   private final Supplier<ClusterImage> image;
   private final BrokerProbe probe;
   private final Map<Integer, Task> silent = new TreeMap<>();
 
-  SilentPeers(Shard home, Supplier<ClusterImage> image, BrokerProbe probe) {
+  SilentPeers(Shard home, BrokerConfig config, Supplier<ClusterImage> image, BrokerProbe probe) {
     this.home = home;
+this.isOn = new FailureDetection(config).reportsPeers();
     this.tasks = new Tasks(home);
     this.image = image;
     this.probe = probe;
@@ -39,7 +45,7 @@ final class SilentPeers {
 
   /** May be called from any shard. */
   void onFetcherNews(int leader, boolean isReachable) {
-    home.execute(() -> note(leader, isReachable));
+    if (isOn) { home.execute(() -> note(leader, isReachable)); }
   }
 
   private void note(int broker, boolean isReachable) {
@@ -70,8 +76,8 @@ final class SilentPeers {
         });
   }
 
-  PeerReport report() {
-    return new PeerReport(new TreeSet<>(silent.keySet()));
+  List<RawTaggedField> heartbeatFields() {
+    return isOn ? List.of(new PeerReport(new TreeSet<>(silent.keySet())).field()) : List.of();
   }
 
   void close() {

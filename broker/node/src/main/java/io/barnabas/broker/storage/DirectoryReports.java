@@ -1,4 +1,6 @@
 package io.barnabas.broker.storage;
+import java.util.HashSet;
+import java.util.Set;
 
 import io.barnabas.broker.partition.ReplicaFaults;
 import io.barnabas.environment.Internal;
@@ -194,32 +196,24 @@ public final class DirectoryReports {
   /** A slow leader serves until the controller has agreed, for there may be no controller. */
   private void noteHandovers(
       ClusterImage image, List<Replica> reported, AssignReplicasToDirsResponse response) {
-    Map<Replica, @Nullable Remainder> asked = new HashMap<>();
-    reported.forEach(
-        it ->
-            asked.put(
-                new Replica(it.directory(), it.topicId(), it.partition(), null), it.ifSpare()));
+    Map<Uuid, Set<Integer>> accepted = new HashMap<>();
     for (var directory : response.directories()) {
       for (var topic : directory.topics()) {
-        for (var result : topic.partitions()) {
-          int number = result.partitionIndex();
-          Remainder remainder =
-              asked.get(new Replica(directory.id(), topic.topicId(), number, null));
-          if (slowDisks != null
-              && remainder != null
-              && result.errorCode() == ErrorCode.NONE.code()) {
-            TopicImage known = Objects.requireNonNull(image.topics().find(topic.topicId()));
-            slowDisks.onDeposed(
-                new TopicPartition(known.name(), number),
-                known.partitions().get(number).leaderEpoch(),
-                remainder);
-          }
-        }
+        Set<Integer> numbers = accepted.computeIfAbsent(topic.topicId(), _ -> new HashSet<>());
+        topic.partitions().stream().filter(it -> it.errorCode() == ErrorCode.NONE.code())
+          .forEach(it -> numbers.add(it.partitionIndex()));
+      }
+    }
+    for (Replica it : reported) {
+      if (slowDisks != null && it.ifSpare() != null && accepted.getOrDefault(it.topicId(), Set.of()).contains(it.partition())) {
+        TopicImage topic = Objects.requireNonNull(image.topics().find(it.topicId()));
+        slowDisks.onDeposed(new TopicPartition(topic.name(), it.partition()),
+          topic.partitions().get(it.partition()).leaderEpoch(), it.ifSpare());
       }
     }
   }
 
-  private List<Replica> misplaced() {
+private List<Replica> misplaced() {
     List<Replica> found = new ArrayList<>();
     for (TopicImage topic : controller.image().topics().all()) {
       for (int number = 0; number < topic.partitions().size(); number++) {
@@ -247,7 +241,7 @@ public final class DirectoryReports {
     Remainder ifSpare =
         standing == Standing.ONLINE && slowDisks != null
             ? slowDisks
-                .leaves(places.getFirst().path(), controller.image(), topic, number)
+                .decideToLeave(places.getFirst().path(), controller.image(), topic, number)
                 .orElse(null)
             : null;
     Uuid directory =

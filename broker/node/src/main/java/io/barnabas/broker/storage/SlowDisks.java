@@ -294,14 +294,14 @@ public final class SlowDisks {
   }
 
   /**
-   * Sets the listener, which is told at once when a stall may change the result of {@link #leaves}.
+   * Sets the listener, which is told at once when a stall may change the result of {@link #decideToLeave}.
    */
   void tell(Runnable newListener) {
     listener = newListener;
   }
 
   /**
-   * Returns a counter that increases whenever the result of {@link #leaves} may change for the same
+   * Returns a counter that increases whenever the result of {@link #decideToLeave} may change for the same
    * image.
    */
   long changes() {
@@ -316,9 +316,9 @@ public final class SlowDisks {
 
   /**
    * Decides whether the local replica in this directory slows its partition enough that it should
-   * leave the ISR. Returns what must remain of the ISR then.
+   * leave the ISR. Returns what must remain of the ISR then. A stall that makes a replica leave counts against the disk.
    */
-  Optional<Remainder> leaves(Path directory, ClusterImage image, TopicImage topic, int number) {
+  Optional<Remainder> decideToLeave(Path directory, ClusterImage image, TopicImage topic, int number) {
     Watched own = directories.get(directory);
     if (own == null || !(own.speed().isAvoided() || own.stall().remainder().isPresent())) {
       return Optional.empty();

@@ -159,13 +159,12 @@ public final class LeaderBalance {
 
   /** Elects some brokers wherever they are the preferred replica and in sync. */
   private CompletionStage<?> elect(IntPredicate brokers) {
-    Set<Integer> chosen = brokersAwayFromLead();
-    chosen.removeIf(brokers.negate()::test);
+    
     List<TopicPartitions> wanted = new ArrayList<>();
     for (TopicImage topic : controller.image().topics().all()) {
       List<Integer> numbers =
           IntStream.range(0, topic.partitions().size())
-              .filter(it -> awaits(topic.partitions().get(it), chosen))
+              .filter(it -> awaits(topic.partitions().get(it), brokers))
               .boxed()
               .toList();
       if (!numbers.isEmpty()) {
@@ -176,10 +175,10 @@ public final class LeaderBalance {
     return wanted.isEmpty() ? Stages.done() : controller.submit(new Command.ElectLeaders(request));
   }
 
-  private boolean awaits(PartitionImage partition, Set<Integer> brokers) {
+  private boolean awaits(PartitionImage partition, IntPredicate brokers) {
     int preferred = partition.replicas().getFirst();
     return partition.leader() != preferred
-        && brokers.contains(preferred)
+        && brokers.test(preferred)
         && partition.isr().contains(preferred)
         && !isSuspect.test(preferred, partition.isr());
   }

@@ -1,4 +1,6 @@
 package io.barnabas.conformance.faults;
+import java.util.HashSet;
+import java.util.TreeMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -56,6 +58,10 @@ final class HiccupRun {
   private final Queue<Exception> failures = new ConcurrentLinkedQueue<>();
   private final AtomicLong sent = new AtomicLong();
   private final AtomicLong answered = new AtomicLong();
+
+/** Each hiccup, by the number of the first record that was sent in it. */
+private final TreeMap<Long, String> hiccups = new TreeMap<>(Map.of(0L, "the start"));
+
   private Admin admin;
 
   private interface Trouble {
@@ -123,11 +129,13 @@ final class HiccupRun {
     assertThat(stored(servers, TOPIC)).hasSize((int) sent.get()).doesNotHaveDuplicates();
     List<String> ofKcat = stored(servers, KCAT_TOPIC);
     assertThat(Set.copyOf(ofKcat)).hasSize((int) sent.get());
-    System.out.printf(
-        "%d records of each producer; kcat repeated %d%n", sent.get(), ofKcat.size() - sent.get());
+    Set<String> seen = new HashSet<>();
+    Map<String, Long> repeats = ofKcat.stream().filter(it -> !seen.add(it))
+      .collect(Collectors.groupingBy(it -> hiccups.floorEntry(Long.parseLong(it)).getValue(), Collectors.counting()));
+    System.out.printf("%d records of each producer; kcat repeated %s%n", sent.get(), repeats);
   }
 
-  /**
+/**
    * The disk is a file on another one. Freezing that stalls syncs, and no write to the page cache.
    */
   private Machine start(int id, boolean isDedicated) throws IOException {
@@ -253,7 +261,8 @@ final class HiccupRun {
   }
 
   private void report(String name, Trouble trouble) throws Exception {
-    waitsMs.clear();
+    hiccups.put(sent.get() - RECORDS_PER_SECOND, name); // kcat reads its input in blocks
+waitsMs.clear();
     trouble.run();
     Thread.sleep(10_000);
     await(() -> sent.get() - answered.get() < RECORDS_PER_SECOND / 4);
