@@ -27,6 +27,12 @@ public record LocalTier(PartitionLog log) {
   /** The file in a partition's folder that describes the log below the local log start offset. */
   public static final String CHECKPOINT_FILE = "remote-log-checkpoint";
 
+  /**
+   * A flag in a partition's folder: the local log was seen to hold its whole local retention. A
+   * seed starts a new folder.
+   */
+  public static final String COMPLETE_FLAG = "local-retention-complete";
+
   /** The end offset of the committed segments that exceed an age or size limit; -1 is no limit. */
   public CompletionStage<Long> endOfExpired(long ms, long bytes) {
     return new LogRetention(log.state(), lanes().read())

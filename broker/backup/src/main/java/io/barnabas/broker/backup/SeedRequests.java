@@ -4,6 +4,7 @@ import static io.barnabas.broker.backup.RestorePointProtocol.SEED_TAG;
 import static io.barnabas.broker.backup.RestorePointProtocol.VERSION;
 import static io.barnabas.broker.backup.RestorePointProtocol.field;
 import static io.barnabas.broker.backup.RestorePointProtocol.find;
+import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.replication.remote.SeedSource.refusal;
 import static java.util.concurrent.CompletableFuture.completedStage;
@@ -16,6 +17,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -27,8 +29,10 @@ import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Role;
 import io.barnabas.replication.WholeLog;
+import io.barnabas.replication.remote.RemoteShard.LeavingReplica;
 import io.barnabas.replication.remote.SeedSource;
 import io.barnabas.replication.remote.TieredLog;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -78,6 +82,40 @@ public record SeedRequests(
         .exceptionally(recovery(_ -> false));
   }
 
+  /** A broker that is down is not waited for, or its replicas could never be moved. */
+  public CompletionStage<Optional<LeavingReplica>> oldestLeavingReplica(
+      Shard asker, LogIdentity log) {
+    ClusterImage now = image.get();
+    TopicImage topic = now.topics().find(log.topicId());
+    int number = log.topicPartition().partition();
+    List<Integer> leaving =
+        topic == null
+            ? List.of()
+            : topic.partitions().get(number).replicaSet().removing().stream()
+                .filter(
+                    id ->
+                        id != self
+                            && now.brokers().get(id) instanceof BrokerRegistration it
+                            && !it.isFenced())
+                .toList();
+    var request =
+        new ReplicaSeedRequest().topicId(log.topicId()).partition(number).checksTiering(true);
+    return Stages.gather(
+            leaving,
+            id ->
+                ask(asker, id, request)
+                    .handle(
+                        outcome(
+                            (it, failure) ->
+                                new LeavingReplica(
+                                    id, failure == null ? it.firstLocalOffset() : -1))))
+        .thenApply(
+            all ->
+                all.stream()
+                    .filter(it -> it.localStartOffset() >= 0)
+                    .min(Comparator.comparingLong(LeavingReplica::localStartOffset)));
+  }
+
   /** Returns empty for any other request. */
   public Optional<CompletionStage<WriteTxnMarkersResponse>> serve(
       Shard asker, WriteTxnMarkersRequest carrier) {
@@ -118,7 +156,10 @@ public record SeedRequests(
           case PartitionLeader leader -> leader.whole();
           case PartitionFollower follower -> follower.whole();
         };
-    return completedStage(new ReplicaSeedResponse().isPending(log.isTiered()));
+    return completedStage(
+        new ReplicaSeedResponse()
+            .isPending(log.isTiered())
+            .firstLocalOffset(log.local().logStartOffset()));
   }
 
   private static CompletionStage<ReplicaSeedResponse> seedOf(

@@ -344,6 +344,12 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   }
 
   @Override
+  public CompletionStage<Optional<RemoteShard.LeavingReplica>> oldestLeavingReplica(
+      Shard asker, LogIdentity log) {
+    return seeds.oldestLeavingReplica(asker, log);
+  }
+
+  @Override
   public FeatureMetrics metrics() {
     return metrics;
   }

@@ -117,6 +117,32 @@ class NewTieredReplicaTest {
     assertLeadsAloneAndKnowsTheProducer(0);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3, 9})
+  void recordsOfACorruptObjectAreCopiedToEachNewReplica(int object) {
+    start(KEEPS_ALL);
+    tiered.bucket.corrupt(tiered.keys(".log").get(object));
+    for (int node = 1; node <= 3; node++) {
+      replaceDisk(node);
+    }
+    assertThat(localStarts()).containsOnly(0L);
+    tiered.assertStartsAt(0);
+  }
+
+  @Test
+  void aBucketThatIsTooSlowToVerifyIsNotAwaited() {
+    start(KEEPS_ALL);
+    tiered.set("remote.copy.lag.ms=1");
+    topic.produce(100);
+    topic.pass(10);
+    tiered.bucket.delay(1_000_000_000, 1_000_000_000);
+    try (Warnings warnings = new Warnings()) {
+      replaceDisk(3);
+      assertThat(warnings.with("too slow to verify")).hasSize(1);
+    }
+    assertThat(tiered.localStart(3)).isZero();
+  }
+
   @Test
   void aThrottledUploadIsNotAwaited() {
     start(KEEPS_ALL, "remote.log.manager.copy.max.bytes.per.second=100");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.Topics;
+import io.barnabas.broker.simulated.Warnings;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.log.LocalTier;
@@ -13,13 +14,18 @@ import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsResponse;
+import io.barnabas.replication.remote.Catalog;
+import io.barnabas.replication.remote.Frame;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tiering is switched off after replicas have skipped all 32 records of the log. */
@@ -122,6 +128,106 @@ class TieringEndTest {
     tiered.assertStartsAt(0);
     switchTieringOff();
     topic.pass(40);
+    tiered.assertStartsAt(0);
+  }
+
+  /** The last case is what 0.5.0 writes: a checkpoint that does not say where the replica began. */
+  @ParameterizedTest
+  @CsvSource({
+    "delete, true",
+    "delete, false",
+    "flip 40, true",
+    "flip -3, false",
+    "forget, true",
+    "forget, false"
+  })
+  void noCheckpointDecidesWhichRecordsAreDeleted(String damage, boolean isRunning)
+      throws IOException {
+    replaceDisks(1, 2, 3);
+    topic.produce(2);
+    if (!isRunning) {
+      topic.stop(1, 2, 3);
+    }
+    for (int node = 1; node <= 3; node++) {
+      damageCheckpoint(node, damage);
+    }
+    switchTieringOff();
+    if (!isRunning) {
+      topic.start(1, 2, 3);
+    }
+    topic.pass(40);
+    tiered.assertStartsAt(0);
+    assertThat(IntStream.of(1, 2, 3).mapToObj(tiered::localStart)).containsOnly(0L);
+    assertThat(tiered.keys("/data/")).isEmpty();
+  }
+
+  private void damageCheckpoint(int node, String how) throws IOException {
+    Path file = ReplicatedTopic.FOLDER.resolve(LocalTier.CHECKPOINT_FILE);
+    if (!how.equals("forget")) {
+      topic.damage(node, file, how);
+      return;
+    }
+    ByteBuffer stored = ByteBuffer.wrap(topic.disk(node).content(file));
+    Catalog catalog = Catalog.decode("checkpoint", stored);
+    topic
+        .disk(node)
+        .replace(
+            file,
+            Frame.join(List.of(catalog.encode(), Frame.write(16, it -> it.putLong(0).putLong(0)))));
+  }
+
+  @Test
+  void recordsThatWereSkippedBeforeUploadsWereStoppedAreDownloaded() {
+    replaceDisks(1, 2, 3);
+    tiered.set("remote.log.copy.disable=true");
+    switchTieringOff();
+    topic.pass(40);
+    tiered.assertStartsAt(0);
+    assertThat(tiered.keys("/data/")).isEmpty();
+  }
+
+  @Test
+  void aLongerLocalRetentionBringsOffloadedRecordsBack() {
+    tiered.set("local.retention.bytes=2000");
+    assertThat(tiered.localStart(1)).isPositive();
+    tiered.set("local.retention.bytes=-1", OFF[0], OFF[1]);
+    topic.pass(40);
+    assertThat(IntStream.of(1, 2, 3).mapToObj(tiered::localStart)).containsOnly(0L);
+    tiered.assertStartsAt(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"local.retention.bytes=2000", "local.retention.ms=1"})
+  void replicasThatHoldTheirLocalRetentionNeedNoBucketToEndTieringOrToRestart(String limit) {
+    tiered.set(limit);
+    int start = (int) tiered.localStart(1);
+    tiered.bucket.refuse(ObjectStoreException.Reason.UNAVAILABLE, Long.MAX_VALUE);
+    switchTieringOff();
+    tiered.assertStartsAt(start);
+    topic.stop(1, 2, 3);
+    topic.start(1, 2, 3);
+    topic.pass(5);
+    tiered.assertStartsAt(start);
+  }
+
+  @Test
+  void aMoveWaitsWhileTheLeavingReplicaHasTheOnlyGoodCopy() {
+    replaceDisks(1, 2);
+    reassign(1, 2, 3);
+    tiered.cluster.await(() -> topic.partition().leader() == 1);
+    String key = tiered.keys(".log").get(3);
+    ByteBuffer intact = tiered.bucket.content().get(key);
+    tiered.bucket.corrupt(key);
+    topic.produce(40);
+    try (Warnings warnings = new Warnings()) {
+      reassign(1, 2, 4);
+      topic.pass(30);
+      assertThat(warnings.with("the last copy of offset 9, on broker 3")).isNotEmpty();
+    }
+    assertThat(topic.partition().replicas()).contains(3);
+    tiered.cluster.await(tiered.bucket.connect().put(key, intact).toCompletableFuture());
+    topic.pass(70);
+    assertThat(topic.partition().replicas()).containsExactly(1, 2, 4);
     tiered.assertStartsAt(0);
   }
 

@@ -130,6 +130,7 @@ public final class Inventory {
     Map<Path, Long> sizes = new HashMap<>();
     sizes.put(folder.resolve(PartitionMetadata.FILE_NAME), ANY_SIZE);
     sizes.put(folder.resolve(LeaderEpochs.FILE_NAME), ANY_SIZE);
+    sizes.put(folder.resolve(LocalTier.COMPLETE_FLAG), ANY_SIZE);
     for (String item : items) {
       Matcher parts = OFFSET_ITEM.matcher(item);
       if (!parts.matches()) {

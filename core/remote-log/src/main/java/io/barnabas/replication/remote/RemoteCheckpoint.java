@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param startOffset the log start offset, which may be ahead of the one in the bucket
  * @param sweptNumber the number up to which expired objects have been deleted
- * @param skippedEnd the records below this offset may never have been on this replica's disk
+ * @param skippedEnd the records below this offset may never have been on this replica's disk. Only
+ *     0.6.0 relies on it, after a rollback.
  */
 public record RemoteCheckpoint(
     Catalog catalog, long startOffset, long sweptNumber, long skippedEnd) {
@@ -48,6 +49,24 @@ public record RemoteCheckpoint(
       LOG.warn("{}; reading the catalog from the bucket", e.getMessage());
       return Optional.of(UNKNOWN);
     }
+  }
+
+  /**
+   * Reads the checkpoint of a log that was just opened.
+   *
+   * @param mayHaveSkipped whether tiering was switched off, perhaps while the replica was down and
+   *     still had records to download
+   */
+  static Optional<RemoteCheckpoint> recover(
+      Volume volume, LogIdentity log, long endOffset, boolean mayHaveSkipped) throws IOException {
+    Optional<RemoteCheckpoint> found = read(volume, log.folder());
+    // A start offset beyond the end means that the log lost its files, and would delete new
+    // records.
+    boolean isLost =
+        found.isPresent()
+            ? found.get().startOffset() > endOffset
+            : mayHaveSkipped && !volume.exists(log.folder().resolve(LocalTier.COMPLETE_FLAG));
+    return isLost ? Optional.of(UNKNOWN.write(volume, log)) : found;
   }
 
   /**

@@ -3,6 +3,7 @@ package io.barnabas.replication.remote;
 import io.barnabas.environment.DividedMemory;
 import io.barnabas.environment.Shard;
 import io.barnabas.replication.Permits;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * The heap that all shards of a broker have for remote storage: a quarter for uploads, the rest for
@@ -36,6 +37,9 @@ public final class RemoteMemory {
 
   final DividedMemory blocks;
   final DividedMemory indexes;
+
+  /** What new replicas have read back from the bucket. They take turns, so they share one pace. */
+  final LongAdder verifiedBytes = new LongAdder();
 
   public RemoteMemory(Shard home, int shards) {
     long bytes = Math.min(MAX_BYTES_PER_SHARD * shards, home.budget().heapBytes() / 10);

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -94,12 +95,21 @@ public final class RemoteShard implements RemoteLogs {
      */
     CompletionStage<Boolean> havePeersEndedTiering(Shard asker, LogIdentity log);
 
+    /**
+     * The lowest local log start offset of the replicas that a reassignment is about to remove, and
+     * that respond.
+     */
+    CompletionStage<Optional<LeavingReplica>> oldestLeavingReplica(Shard asker, LogIdentity log);
+
     /** The sum of {@link Event#COPY_BYTES} over all shards. */
     long uploadedBytes();
 
     /** Called on the partition's shard. */
     void count(TopicPartition partition, Event event, long amount);
   }
+
+  /** A replica whose local log is deleted when its partition's reassignment completes. */
+  public record LeavingReplica(int broker, long localStartOffset) {}
 
   /** The broker's settings, of which some change at run time. */
   public record Settings(
@@ -272,6 +282,10 @@ public final class RemoteShard implements RemoteLogs {
   /** The pause before a throttled upload checks the quota again. */
   CompletionStage<Void> throttle() {
     return Stages.after(shard, THROTTLE_MS);
+  }
+
+  LongAdder verifiedBytes() {
+    return memory.verifiedBytes;
   }
 
   int objectBytes() {

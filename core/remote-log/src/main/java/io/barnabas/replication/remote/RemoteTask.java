@@ -263,8 +263,11 @@ final class RemoteTask {
       return Stages.done();
     }
     long covered = log.commonEnd(log.summary().head(), log.local().writtenOffset());
+    long before = log.local().logStartOffset();
     return log.tier()
         .deleteSegmentsBelow(
-            Math.min(due, covered), "local retention; they stay readable in remote storage");
+            Math.min(due, covered), "local retention; they stay readable in remote storage")
+        .thenCompose(
+            _ -> log.local().logStartOffset() > before ? ending.flagComplete() : Stages.done());
   }
 }

@@ -25,6 +25,7 @@ record SeedSearch(TieredLog log, Leader leader) {
   private static final long BUCKET_TIMEOUT_MS = 15_000;
   private static final long MIN_POLL_MS = 20;
   private static final long MAX_POLL_MS = 1_000;
+  private static final long LOSS_RETRY_MS = 60_000;
 
   /**
    * Implements {@link TieredLog#findSeed}. A leader before 0.6.0 provides no seed itself. A
@@ -66,10 +67,7 @@ record SeedSearch(TieredLog log, Leader leader) {
     return ask(true).thenCompose(this::verified).exceptionally(recovery(this::copyInstead));
   }
 
-  /**
-   * The bucket takes the place of this replica's copy, so it must list what the leader has on its
-   * disk.
-   */
+  /** The listing comes first, because it finds most faults at once. */
   private CompletionStage<Optional<Seed>> verified(ReplicaSeedResponse response) {
     Catalog catalog = catalogOf(response);
     if (catalog.endOffset() < response.localStartOffset()
@@ -84,7 +82,19 @@ record SeedSearch(TieredLog log, Leader leader) {
                     .thenCompose(
                         _ -> RemoteSeed.find(log.objects(), catalog, catalog.endOffset())));
     Stages.onFailure(inTime(search), search::completeExceptionally);
-    return search;
+    return search.thenCompose(
+        seed ->
+            seed.isEmpty()
+                ? completedStage(seed)
+                : new SeedCheck(log, leader, catalog, response.localStartOffset())
+                    .run()
+                    .thenCompose(maySkip -> maySkip ? completedStage(seed) : lastAfterPause()));
+  }
+
+  private CompletionStage<Optional<Seed>> lastAfterPause() {
+    return Stages.after(log.remote().shard(), LOSS_RETRY_MS)
+        .thenCompose(
+            _ -> leader.isFollowed().getAsBoolean() ? last() : completedStage(Optional.empty()));
   }
 
   private Optional<Seed> copyInstead(Throwable cause) {

@@ -16,10 +16,13 @@ import org.jspecify.annotations.Nullable;
 public final class SeedSource {
   private static final long SECOND_NS = 1_000_000_000;
 
-  /** Followers stop waiting if the broker uploads less in one period: copying is faster then. */
-  private static final long MIN_PERIOD_BYTES = 100_000_000;
+  /**
+   * Followers stop waiting if a broker uploads or verifies less in one period: copying is faster
+   * then.
+   */
+  static final long MIN_PERIOD_BYTES = 100_000_000;
 
-  private static final long PERIOD_NS = 10 * SECOND_NS;
+  static final long PERIOD_NS = 10 * SECOND_NS;
   private static final long MAX_WAIT_NS = 600 * SECOND_NS;
 
   /** After a longer pass, the records that were written meanwhile get another pass. */

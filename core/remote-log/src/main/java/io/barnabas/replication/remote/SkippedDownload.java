@@ -3,6 +3,7 @@ package io.barnabas.replication.remote;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.environment.DiskUse;
+import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
@@ -22,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Downloads the records within the local retention that a replica has skipped, because no disk may
- * have them. Use an instance only once, on the partition's shard.
+ * Downloads the records within the local retention that a replica lacks, because no disk may have
+ * them. Use an instance only once, on the partition's shard.
  */
 final class SkippedDownload {
   private static final Logger LOG = LoggerFactory.getLogger(SkippedDownload.class);
@@ -47,14 +48,26 @@ final class SkippedDownload {
   }
 
   /** Completes with whether any records were missing, and are now in the reopened log. */
-  CompletionStage<Boolean> run(Catalog catalog) {
-    return Stages.gather(skipped(catalog.extents()), log.objects()::segments)
+  CompletionStage<Boolean> run() {
+    return log.catalog().thenCompose(this::run);
+  }
+
+  private CompletionStage<Boolean> run(Catalog catalog) {
+    return Stages.gather(retained(skipped(catalog.extents())), log.objects()::segments)
         .thenApply(pages -> retained(skipped(pages.stream().flatMap(List::stream).toList())))
         .thenCompose(
-            segments ->
-                segments.isEmpty()
-                    ? completedStage(false)
-                    : add(catalog.with(segments)).thenApply(_ -> true));
+            segments -> {
+              if (segments.isEmpty()) {
+                return completedStage(false);
+              }
+              if (catalog.endOffset() < localStart) {
+                throw new ObjectStoreException(
+                    ObjectStoreException.Reason.MISSING,
+                    "offsets %d to %d are not in %s"
+                        .formatted(catalog.endOffset(), localStart - 1, log.objects().prefix()));
+              }
+              return add(catalog.with(segments)).thenApply(_ -> true);
+            });
   }
 
   private List<Extent> skipped(List<Extent> extents) {

@@ -63,18 +63,11 @@ public final class TieredLog extends RemoteLog {
   /** Reads the checkpoint of a log that was just opened. It needs no object store. */
   static CompletionStage<WholeLog> open(
       PartitionLog local, RemoteShard remote, Replica.Owner owner) {
-    Path folder = local.identity().folder();
     long endOffset = local.logEndOffset();
+    boolean mayHaveSkipped =
+        local.logStartOffset() > 0 && remote.host().termsOf(local.identity().topicId()).purges();
     return new LocalTier(local)
-        .inFolder(
-            volume -> {
-              Optional<RemoteCheckpoint> found = RemoteCheckpoint.read(volume, folder);
-              // A start offset beyond the end means that the log lost its files. Reset the
-              // checkpoint, or it would delete new records.
-              return found.isPresent() && found.get().startOffset() > endOffset
-                  ? Optional.of(RemoteCheckpoint.UNKNOWN.write(volume, local.identity()))
-                  : found;
-            })
+        .inFolder(it -> RemoteCheckpoint.recover(it, local.identity(), endOffset, mayHaveSkipped))
         .<WholeLog>thenApply(
             found -> {
               TieredLog log = new TieredLog(local, remote, owner);
@@ -361,7 +354,6 @@ public final class TieredLog extends RemoteLog {
                       catalog == null ? old.catalog() : catalog,
                       Math.max(leastStart, old.startOffset()),
                       Math.max(swept, old.sweptNumber()),
-                      // If the checkpoint was lost, the log may have begun with a seed.
                       old.catalog().number() == 0 ? localStart : old.skippedEnd())
                   .write(volume, identity);
             })

@@ -11,6 +11,7 @@ import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -20,9 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends a replica's tiering once that is switched off. A replica that began with a {@link
- * RemoteSeed} stays tiered until its {@link SkippedDownload} is done. That download runs beside the
- * rounds, so that uploads and restore points continue. Confined to the partition's shard.
+ * Ends a replica's tiering once that is switched off. A replica that lacks records within its local
+ * retention, as after a {@link RemoteSeed}, stays tiered until its {@link SkippedDownload} is done.
+ * That download runs beside the rounds, so that uploads and restore points continue. Confined to
+ * the partition's shard.
  */
 final class TieringEnd {
   private static final Logger LOG = LoggerFactory.getLogger(TieringEnd.class);
@@ -43,6 +45,7 @@ final class TieringEnd {
   private final RemoteTask task;
   private Download download = Download.NOT_STARTED;
   private @Nullable String trouble;
+  private boolean isFlagged;
 
   /** After a lost object, the next download waits for this time or for a new log start offset. */
   private long restUntilNs;
@@ -81,26 +84,49 @@ final class TieringEnd {
       return Stages.done();
     }
     if (last != Download.NOT_STARTED) {
-      return last == Download.NOT_NEEDED ? deleteCheckpoint() : leaveToPeers();
+      return last == Download.NOT_NEEDED ? endComplete() : leaveToPeers();
     }
-    return log.tier()
-        .inFolder(it -> RemoteCheckpoint.read(it, folder()).orElse(RemoteCheckpoint.UNKNOWN))
-        .thenCompose(
-            saved ->
-                log.hasRemoteOnly() && log.local().logStartOffset() <= saved.skippedEnd()
-                    ? startDownload(saved.catalog())
-                    : deleteCheckpoint());
+    if (!log.hasRemoteOnly()) {
+      return endComplete();
+    }
+    if (!log.knowsStart()) {
+      return Stages.done(); // this round reads the catalog
+    }
+    // remote.log.copy.disable lifts the local retention, but does not ask for offloaded records.
+    return log.terms().isCopyDisabled()
+        ? log.tier()
+            .inFolder(it -> it.exists(folder().resolve(LocalTier.COMPLETE_FLAG)))
+            .thenCompose(isComplete -> isComplete ? deleteCheckpoint() : startDownload())
+        : startDownload();
+  }
+
+  /** Called when the local log is known to lack nothing within the local retention. */
+  CompletionStage<Void> flagComplete() {
+    Path flag = folder().resolve(LocalTier.COMPLETE_FLAG);
+    return isFlagged
+        ? Stages.done()
+        : inFolder(
+                volume -> {
+                  if (!volume.exists(flag)) {
+                    volume.replace(flag, ByteBuffer.allocate(0));
+                  }
+                })
+            .thenRun(() -> isFlagged = true);
+  }
+
+  private CompletionStage<Void> endComplete() {
+    return flagComplete().thenCompose(_ -> deleteCheckpoint());
   }
 
   /** A download that adds records reopens the log, whose next task then finds nothing missing. */
-  private CompletionStage<Void> startDownload(Catalog catalog) {
+  private CompletionStage<Void> startDownload() {
     long beganNs = log.remote().nowNs();
     if (log.startOffset() == restingStartOffset && beganNs < restUntilNs) {
       return Stages.done();
     }
     download = Download.RUNNING;
     CompletionStage<Download> result =
-        Stages.attempt(() -> new SkippedDownload(log, this).run(catalog))
+        Stages.attempt(() -> new SkippedDownload(log, this).run())
             .thenApply(isAdded -> isAdded ? Download.NOT_STARTED : Download.NOT_NEEDED);
     Stages.whenDone(
         ObjectStoreException.ifLost(result, loss -> onLoss(loss, beganNs)),
