@@ -51,6 +51,7 @@ public final class BarnabasCommand implements Callable<Integer> {
         .addSubcommand(new PodCommand(console))
         .addSubcommand(new ReplacePodsCommand(console))
         .addSubcommand(new RestoreCommand(console))
+        .addSubcommand(new RollbackCommand(console))
         .addSubcommand(new ProvisionCommand(console))
         .addSubcommand(new SecureCommand(console, InstalledImage.find()))
         .addSubcommand(new ShipCommand(console))
@@ -65,6 +66,6 @@ public final class BarnabasCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     throw new UsageException(
-        "say what to do: backup, cluster, demo, doctor, dump, import-kafka, metadata, password, restore, secure, ship or verify");
+        "say what to do: backup, cluster, demo, doctor, dump, import-kafka, metadata, password, restore, rollback, secure, ship or verify");
   }
 }

@@ -45,11 +45,6 @@ final class ChangedDefaults {
 
   private ChangedDefaults() {}
 
-  /** Lists the changed defaults for a KRaft node whose server.properties is not available. */
-  static List<String> ofKraft() {
-    return of(emptyFile());
-  }
-
   /** Omits the defaults of Kafka 3.9 if the metadata version is already 4.0 or later. */
   static List<String> ofKraft(ClusterImage image, @Nullable BrokerConfig file) {
     boolean isKafka4 = MetadataVersion.V4_0_IV0.isReachedBy(image);

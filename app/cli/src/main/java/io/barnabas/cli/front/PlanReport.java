@@ -36,7 +36,7 @@ record PlanReport(PrintStream out) {
     list(
         "Not taken along (Kafka's metadata log, which is kept aside, still has it):",
         plan.findings(Finding.Weight.LEFT_BEHIND));
-    list(ChangedDefaults.TITLE, ChangedDefaults.ofKraft());
+    list(ChangedDefaults.TITLE, ChangedDefaults.ofKraft(plan.image(), null));
     list("What stands in the way:", plan.findings(Finding.Weight.REFUSED));
     out.println();
     out.println(

@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 
 /** Reads and replaces the metadata log of a node, on its disk. */
 final class MetadataFolder {
@@ -146,7 +145,7 @@ final class MetadataFolder {
   }
 
   Path prepareEmpty() throws IOException {
-    Path prepared = unusedName();
+    Path prepared = LogDirectories.strayMetadataLogIn(directory);
     volume.createDirectories(prepared);
     return prepared;
   }
@@ -161,7 +160,10 @@ final class MetadataFolder {
 
   /** Puts the log aside, if there is one; returns where it is kept. */
   Optional<Path> retire() throws IOException {
-    Optional<Path> kept = volume.exists(path()) ? Optional.of(unusedName()) : Optional.empty();
+    Optional<Path> kept =
+        volume.exists(path())
+            ? Optional.of(LogDirectories.strayMetadataLogIn(directory))
+            : Optional.empty();
     if (kept.isPresent()) {
       volume.move(path(), kept.get());
     }
@@ -173,12 +175,5 @@ final class MetadataFolder {
     return config.cluster().hasFixedVoters()
         ? config.cluster().quorum().voters().keySet()
         : KafkaMetadataLog.read(volume, directory).controllers();
-  }
-
-  /**
-   * Kafka does not start beside a folder whose name it does not know, but it leaves strays alone.
-   */
-  private Path unusedName() {
-    return directory.resolve(NAME + "." + UUID.randomUUID().toString().replace("-", "") + "-stray");
   }
 }

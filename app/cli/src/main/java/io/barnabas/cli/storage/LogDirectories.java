@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -85,6 +86,19 @@ public final class LogDirectories {
     }
   }
 
+  /**
+   * An unused name for a metadata log. Kafka does not start beside a folder whose name it does not
+   * know, but it leaves strays alone.
+   */
+  @Internal
+  public static Path strayMetadataLogIn(Path directory) {
+    return directory.resolve(
+        DirectorySurvey.METADATA_FOLDER
+            + "."
+            + UUID.randomUUID().toString().replace("-", "")
+            + "-stray");
+  }
+
   public static boolean isFormatted(Path path) {
     return Files.exists(path.resolve(MetaProperties.FILE_NAME));
   }
@@ -142,10 +156,12 @@ public final class LogDirectories {
     run(shard -> FirstRecords.write(shard, metadataDir, nodeId, records));
   }
 
-  private static void run(Function<ThreadShard, CompletionStage<Void>> work) {
+  /** Runs work on a shard of its own, and waits for it. */
+  @Internal
+  public static <T> T run(Function<ThreadShard, CompletionStage<T>> work) {
     try (DiskThreads disks = new DiskThreads(new NioVolume(), 1);
         ThreadShard shard = new ThreadShard(0, disks)) {
-      CompletableFuture.supplyAsync(() -> work.apply(shard), shard)
+      return CompletableFuture.supplyAsync(() -> work.apply(shard), shard)
           .thenCompose(done -> done)
           .join();
     } catch (CompletionException e) {

@@ -26,13 +26,19 @@ public final class ServerConfigFile {
   /** Reads it with one more check. */
   @Internal
   public static BrokerConfig read(Path file, Consumer<BrokerConfig> check) {
+    return read(file, List.of(), check);
+  }
+
+  /** Reads it with overrides of the form NAME=VALUE. */
+  @Internal
+  public static BrokerConfig read(Path file, List<String> overrides, Consumer<BrokerConfig> check) {
     Path home = Path.of(System.getProperty("barnabas.home", "."));
     HostDefaults defaults =
         HostDefaults.of(
             Runtime.getRuntime().availableProcessors(),
             home.resolve("data").normalize().toString());
     try {
-      return new ConfigFile(file, List.of()).read(defaults, check);
+      return new ConfigFile(file, overrides).read(defaults, check);
     } catch (InvalidConfigException e) {
       throw new ClientException("can't use the configuration " + file + ": " + e.getMessage(), e);
     }

@@ -25,7 +25,7 @@ public final class TestBroker implements AutoCloseable {
     return start(folder, Map.of());
   }
 
-  static TestBroker start(Path folder, Map<String, String> settings) {
+  public static TestBroker start(Path folder, Map<String, String> settings) {
     Map<String, String> properties = new HashMap<>(settings);
     properties.put("listeners", "PLAINTEXT://127.0.0.1:0");
     properties.put("log.dirs", folder.toString());
@@ -44,11 +44,11 @@ public final class TestBroker implements AutoCloseable {
   }
 
   /** Runs a tool against the broker; the arguments are separated by spaces. */
-  ToolRun run(Tool.ToolFactory tool, String arguments) {
+  public ToolRun run(Tool.ToolFactory tool, String arguments) {
     return runWithInput("", tool, arguments);
   }
 
-  ToolRun runWithInput(String input, Tool.ToolFactory tool, String arguments) {
+  public ToolRun runWithInput(String input, Tool.ToolFactory tool, String arguments) {
     String[] all =
         Stream.concat(Stream.of("--bootstrap-server", server), Stream.of(arguments.split(" ")))
             .toArray(String[]::new);

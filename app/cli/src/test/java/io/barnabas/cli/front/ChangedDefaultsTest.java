@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.metadata.image.ClusterImage;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ChangedDefaultsTest {
   @Test
   void aKraftNodeIsToldOfTheTimestampLimit() {
-    assertThat(ChangedDefaults.ofKraft())
+    assertThat(ChangedDefaults.ofKraft(ClusterImage.empty("c"), null))
         .contains(
             "log.message.timestamp.after.max.ms: 3600000 here, 9223372036854775807 in Kafka 3.9")
         .noneMatch(line -> line.contains("0.11"));

@@ -113,7 +113,7 @@ public final class ClusterMember {
     this.logDirs = logDirs;
     this.controller = controller(config, home, network, logDirs, address);
     BrokerProbe probe = new BrokerProbe(home, network.toBrokers(), config.interBrokerListener());
-    this.silentPeers = new SilentPeers(home, config,  controller::image, probe);
+    this.silentPeers = new SilentPeers(home, config, controller::image, probe);
     this.heartbeats = new Heartbeats(home, controller, config, silentPeers);
     this.client = new ControllerClient(home, controller);
     this.proposals = new IsrProposals(home, config.nodeId(), heartbeats, client);

@@ -1,17 +1,17 @@
 package io.barnabas.broker.cluster;
-import java.util.List;
-import io.barnabas.protocol.primitive.RawTaggedField;
-import io.barnabas.metadata.session.FailureDetection;
-import io.barnabas.metadata.config.BrokerConfig;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
+import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.session.BrokerProbe;
+import io.barnabas.metadata.session.FailureDetection;
 import io.barnabas.metadata.session.PeerReport;
+import io.barnabas.protocol.primitive.RawTaggedField;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,7 +29,7 @@ final class SilentPeers {
   private static final long PROBE_PAUSE_MS = 500;
 
   private final Shard home;
-private final boolean isOn;
+  private final boolean isOn;
   private final Tasks tasks;
   private final Supplier<ClusterImage> image;
   private final BrokerProbe probe;
@@ -37,7 +37,7 @@ private final boolean isOn;
 
   SilentPeers(Shard home, BrokerConfig config, Supplier<ClusterImage> image, BrokerProbe probe) {
     this.home = home;
-this.isOn = new FailureDetection(config).reportsPeers();
+    this.isOn = new FailureDetection(config).reportsPeers();
     this.tasks = new Tasks(home);
     this.image = image;
     this.probe = probe;
@@ -45,7 +45,9 @@ this.isOn = new FailureDetection(config).reportsPeers();
 
   /** May be called from any shard. */
   void onFetcherNews(int leader, boolean isReachable) {
-    if (isOn) { home.execute(() -> note(leader, isReachable)); }
+    if (isOn) {
+      home.execute(() -> note(leader, isReachable));
+    }
   }
 
   private void note(int broker, boolean isReachable) {

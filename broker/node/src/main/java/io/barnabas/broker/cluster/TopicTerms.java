@@ -30,7 +30,7 @@ public record TopicTerms(
     List<String> limitedGetters,
     boolean allowsUnclean,
     TieringConfig tiering) {
-  static TopicTerms of(TopicConfig config, long producerIdExpirationMs) {
+  public static TopicTerms of(TopicConfig config, long producerIdExpirationMs) {
     return new TopicTerms(
         config.minInsyncReplicas(),
         logConfig(config, producerIdExpirationMs),

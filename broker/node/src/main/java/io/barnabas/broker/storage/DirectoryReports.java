@@ -1,6 +1,4 @@
 package io.barnabas.broker.storage;
-import java.util.HashSet;
-import java.util.Set;
 
 import io.barnabas.broker.partition.ReplicaFaults;
 import io.barnabas.environment.Internal;
@@ -33,10 +31,12 @@ import io.barnabas.replication.repair.Standing;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
@@ -200,20 +200,25 @@ public final class DirectoryReports {
     for (var directory : response.directories()) {
       for (var topic : directory.topics()) {
         Set<Integer> numbers = accepted.computeIfAbsent(topic.topicId(), _ -> new HashSet<>());
-        topic.partitions().stream().filter(it -> it.errorCode() == ErrorCode.NONE.code())
-          .forEach(it -> numbers.add(it.partitionIndex()));
+        topic.partitions().stream()
+            .filter(it -> it.errorCode() == ErrorCode.NONE.code())
+            .forEach(it -> numbers.add(it.partitionIndex()));
       }
     }
     for (Replica it : reported) {
-      if (slowDisks != null && it.ifSpare() != null && accepted.getOrDefault(it.topicId(), Set.of()).contains(it.partition())) {
+      if (slowDisks != null
+          && it.ifSpare() != null
+          && accepted.getOrDefault(it.topicId(), Set.of()).contains(it.partition())) {
         TopicImage topic = Objects.requireNonNull(image.topics().find(it.topicId()));
-        slowDisks.onDeposed(new TopicPartition(topic.name(), it.partition()),
-          topic.partitions().get(it.partition()).leaderEpoch(), it.ifSpare());
+        slowDisks.onDeposed(
+            new TopicPartition(topic.name(), it.partition()),
+            topic.partitions().get(it.partition()).leaderEpoch(),
+            it.ifSpare());
       }
     }
   }
 
-private List<Replica> misplaced() {
+  private List<Replica> misplaced() {
     List<Replica> found = new ArrayList<>();
     for (TopicImage topic : controller.image().topics().all()) {
       for (int number = 0; number < topic.partitions().size(); number++) {

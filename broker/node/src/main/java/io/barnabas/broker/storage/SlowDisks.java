@@ -294,15 +294,16 @@ public final class SlowDisks {
   }
 
   /**
-   * Sets the listener, which is told at once when a stall may change the result of {@link #decideToLeave}.
+   * Sets the listener, which is told at once when a stall may change the result of {@link
+   * #decideToLeave}.
    */
   void tell(Runnable newListener) {
     listener = newListener;
   }
 
   /**
-   * Returns a counter that increases whenever the result of {@link #decideToLeave} may change for the same
-   * image.
+   * Returns a counter that increases whenever the result of {@link #decideToLeave} may change for
+   * the same image.
    */
   long changes() {
     return changes;
@@ -316,9 +317,11 @@ public final class SlowDisks {
 
   /**
    * Decides whether the local replica in this directory slows its partition enough that it should
-   * leave the ISR. Returns what must remain of the ISR then. A stall that makes a replica leave counts against the disk.
+   * leave the ISR. Returns what must remain of the ISR then. A stall that makes a replica leave
+   * counts against the disk.
    */
-  Optional<Remainder> decideToLeave(Path directory, ClusterImage image, TopicImage topic, int number) {
+  Optional<Remainder> decideToLeave(
+      Path directory, ClusterImage image, TopicImage topic, int number) {
     Watched own = directories.get(directory);
     if (own == null || !(own.speed().isAvoided() || own.stall().remainder().isPresent())) {
       return Optional.empty();

@@ -2,6 +2,7 @@ package io.barnabas.broker.takeover;
 
 import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.DirectorySummary;
+import io.barnabas.log.directory.KafkaBarrier;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.metadata.store.KafkaMetadataLog;
@@ -29,6 +30,16 @@ record KafkaDirectories(List<DirectorySummary> directories, Path metadataDir) {
     return directories.stream()
         .flatMap(it -> it.metaProperties().stream())
         .anyMatch(it -> it.directoryId().isEmpty());
+  }
+
+  /** Whether Kafka can't have loaded the logs since a node of ours last ran. Blocking. */
+  boolean haveBarrier(Volume volume) throws IOException {
+    for (DirectorySummary directory : directories) {
+      if (new KafkaBarrier(directory.path()).exists(volume)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   boolean wereClosedInOrder() {

@@ -4,6 +4,8 @@ import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.DirectorySummary;
+import io.barnabas.log.directory.DirectorySurvey;
+import io.barnabas.log.directory.KafkaBarrier;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.image.ClusterImage;
@@ -67,7 +69,7 @@ public final class KafkaTakeover {
   private void run(Volume volume) throws IOException {
     if (config.cluster().zooKeeper().isPresent()) {
       if (directories.haveLostIds()) {
-        requireNoJournal();
+        requireNoJournal(volume);
       }
       return;
     }
@@ -81,14 +83,26 @@ public final class KafkaTakeover {
     if (!directories.areKafkas(volume)) {
       return;
     }
-    requireNoJournal();
+    requireNoJournal(volume);
+    if (directories.haveBarrier(volume)
+        && KafkaMetadataLog.wasOurs(volume, metadataDir.resolve(DirectorySurvey.METADATA_FOLDER))) {
+      log.warn(
+          "Apache Kafka has failed to start on {}. Run `barnabas rollback` before you start Kafka",
+          metadataDir);
+      if (config.cluster().isAlone()) {
+        KafkaMetadataLog.dropElection(volume, metadataDir);
+      }
+      KafkaMetadataLog.dropIndexes(volume, metadataDir);
+      return;
+    }
     TakeoverPlan plan =
-        namesOtherNodes()
+        namesOtherNodes(config.cluster())
             ? null
             : TakeoverPlan.make(volume, directories, directories.owner(volume));
     if (plan == null || (config.cluster().isQuorum() && plan.hasOtherNodes())) {
       KafkaMetadataLog.dropIndexes(volume, metadataDir);
       log.info("This node takes the place of an Apache Kafka, with its data in {}", metadataDir);
+      warnOfRollback();
       return;
     }
     if (!plan.isPossible()) {
@@ -101,20 +115,29 @@ public final class KafkaTakeover {
     tell(plan, kept);
   }
 
-  private boolean namesOtherNodes() {
-    ClusterConfig cluster = config.cluster();
+  static boolean namesOtherNodes(ClusterConfig cluster) {
     return !cluster.isBroker()
         || !cluster.isController()
         || (cluster.isQuorum() && Set.copyOf(cluster.controllers()).size() > 1);
   }
 
   /** Kafka does not know journals. Its logs may have other records at the same offsets by now. */
-  private void requireNoJournal() {
-    if (!withJournal.isEmpty()) {
-      throw new TakeoverRefusedException(
-          "Apache Kafka has run on %s since Barnabas crashed there, so the journal no longer fits the logs: move the files *.journal away (bin/kafka-dump-log.sh shows what is in them)"
-              .formatted(withJournal.getFirst()));
+  private void requireNoJournal(Volume volume) throws IOException {
+    for (Path directory : withJournal) {
+      if (!new KafkaBarrier(directory).exists(volume)) {
+        throw new TakeoverRefusedException(outdatedJournal(directory));
+      }
     }
+  }
+
+  static String outdatedJournal(Path directory) {
+    return "Apache Kafka has run on %s since Barnabas crashed there, so the journal no longer fits the logs: move the files *.journal away (bin/kafka-dump-log.sh shows what is in them)"
+        .formatted(directory);
+  }
+
+  private static void warnOfRollback() {
+    log.warn(
+        "To go back to Apache Kafka, stop this node, and run `barnabas rollback --config server.properties` before you start Kafka");
   }
 
   private static void tell(TakeoverPlan plan, Path kept) {
@@ -125,6 +148,7 @@ public final class KafkaTakeover {
         plan.image().topics().size(),
         plan.partitionCount(),
         kept);
+    warnOfRollback();
     if (!plan.wasClosedInOrder()) {
       log.warn("Kafka had no clean shutdown: its logs are recovered from their recovery points");
     }

@@ -9,7 +9,9 @@ import io.barnabas.console.figures.TaskStatus;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
+import io.barnabas.log.directory.KafkaBarrier;
 import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.metadata.store.KafkaMetadataLog;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
@@ -287,9 +289,26 @@ class KafkaTakeoverTest {
     broker.start();
     topics().produce("orders", 1, Topics.batch(10));
     elect(4);
+    new KafkaBarrier(DATA).lift(volume);
+    volume.syncDirectory(DATA);
     broker.crash();
     assertThat(broker.failedStart())
         .hasMessageContainingAll("Apache Kafka has run on " + DATA, "*.journal");
     assertThat(volume.exists(DATA.resolve("1.journal"))).isTrue();
+  }
+
+  @Test
+  void aKafkaThatHasFailedAtTheBarrierLeavesTheJournalValid() throws IOException {
+    broker.start();
+    topics().produce("orders", 1, Topics.batch(10));
+    elect(4);
+    broker.crash();
+    broker.start();
+    assertThat(new KafkaBarrier(DATA).exists(broker.volume())).isTrue();
+    assertThat(topics().produce("orders", 1, Topics.batch(10)).baseOffset()).isEqualTo(2);
+    broker.stop();
+    assertThat(new KafkaBarrier(DATA).exists(broker.volume())).isFalse();
+    assertThat(KafkaMetadataLog.keptIn(broker.volume(), DATA)).containsExactly(KEPT);
+    assertThat(KafkaMetadataLog.isIn(broker.volume(), DATA)).isFalse();
   }
 }

@@ -139,7 +139,9 @@ public final class LogDirectory {
         content.lacksLogStarts()
             ? Stages.settled(update(CheckpointFile.LOG_START_OFFSET, Map.of()))
             : Stages.done();
-    return submit(volume -> content.generations().begin(volume, id)).thenCompose(_ -> starts);
+    CompletionStage<Void> barrier = Stages.settled(submit(new KafkaBarrier(path)::raise));
+    return submit(volume -> content.generations().begin(volume, id))
+        .thenCompose(_ -> Stages.all(List.of(starts, barrier)));
   }
 
   /** From where a partition's log is to be opened. */
@@ -251,6 +253,7 @@ public final class LogDirectory {
           if (volume.exists(StaleJournal.checkpointIn(path))) {
             throw new IOException("its journal is left, and the next start recovers from it");
           }
+          new KafkaBarrier(path).lift(volume);
           CleanShutdownMark.prepare(volume, path, folders).write(volume);
         });
   }

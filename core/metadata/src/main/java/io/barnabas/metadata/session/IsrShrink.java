@@ -70,7 +70,12 @@ final class IsrShrink {
   /** Removes a leader that most replicas can't reach, or the few followers that can't reach it. */
   void ofCuts(IntToLongFunction timeoutMs) {
     List<Change> changes = plan(it -> cutOff(it, timeoutMs));
-    handOver().forEach(id -> log.warn("Broker {} hands over leaderships: its followers can't fetch from it. Check the network and the inter-broker listener", id));
+    handOver()
+        .forEach(
+            id ->
+                log.warn(
+                    "Broker {} hands over leaderships: its followers can't fetch from it. Check the network and the inter-broker listener",
+                    id));
     submit(changes);
     Map<Integer, Integer> counts = new TreeMap<>();
     changes.forEach(it -> it.leaving().forEach(id -> counts.merge(id, 1, Integer::sum)));
@@ -87,10 +92,11 @@ final class IsrShrink {
     Set<Integer> leaders = new TreeSet<>();
     for (Change kept : refused) {
       PartitionImage partition = kept.partition();
-      Optional<Integer> successor = partition.replicas().stream()
-            .filter(kept.isr()::contains)
-            .filter(it -> well.contains(it) && elections.isInService(it))
-            .findFirst();
+      Optional<Integer> successor =
+          partition.replicas().stream()
+              .filter(kept.isr()::contains)
+              .filter(it -> well.contains(it) && elections.isInService(it))
+              .findFirst();
       if (kept.leaving().contains(partition.leader()) && successor.isPresent()) {
         demotionOf(kept).ifPresent(it -> it.handOver(kept.topic(), kept.number(), successor.get()));
         leaders.add(partition.leader());
@@ -99,7 +105,7 @@ final class IsrShrink {
     return leaders;
   }
 
-private List<Integer> cutOff(PartitionImage partition, IntToLongFunction timeoutMs) {
+  private List<Integer> cutOff(PartitionImage partition, IntToLongFunction timeoutMs) {
     int leader = partition.leader();
     List<Integer> followers =
         partition.replicas().stream().filter(it -> reports.isCut(it, leader, timeoutMs)).toList();

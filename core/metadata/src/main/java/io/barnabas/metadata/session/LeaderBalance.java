@@ -159,7 +159,7 @@ public final class LeaderBalance {
 
   /** Elects some brokers wherever they are the preferred replica and in sync. */
   private CompletionStage<?> elect(IntPredicate brokers) {
-    
+
     List<TopicPartitions> wanted = new ArrayList<>();
     for (TopicImage topic : controller.image().topics().all()) {
       List<Integer> numbers =

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.store;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.store.FileNames.SnapshotId;
@@ -7,9 +8,11 @@ import io.barnabas.protocol.Message;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * The metadata log that an Apache Kafka has left in a folder, and the step that puts ours in its
@@ -80,7 +83,12 @@ public final class KafkaMetadataLog {
    * @throws MetadataStoreException where it is damaged, or has records of a later release
    */
   public static KafkaMetadataLog read(Volume volume, Path logDir) throws IOException {
-    Path folder = logDir.resolve(FileNames.FOLDER);
+    return readFolder(volume, logDir.resolve(FileNames.FOLDER));
+  }
+
+  /** As {@link #read}, for a log under any name. */
+  @Internal
+  public static KafkaMetadataLog readFolder(Volume volume, Path folder) throws IOException {
     Path state = folder.resolve(QuorumState.FILE_NAME);
     QuorumState quorum =
         volume.exists(state)
@@ -135,16 +143,62 @@ public final class KafkaMetadataLog {
    */
   public Path replace(Volume volume, Path logDir, ClusterImage image, long timestampMs)
       throws IOException {
+    Path kept = keptFolder(volume, logDir);
+    SnapshotFile.write(volume, prepare(volume, logDir), end, image, timestampMs);
+    swap(volume, logDir, kept);
+    return kept;
+  }
+
+  /** Returns an empty folder for the log that {@link #swap} puts in place. */
+  @Internal
+  public static Path prepare(Volume volume, Path logDir) throws IOException {
     Path prepared = logDir.resolve(NEW_FOLDER);
     volume.deleteRecursively(prepared);
     volume.createDirectories(prepared);
-    SnapshotFile.write(volume, prepared, end, image, timestampMs);
+    return prepared;
+  }
+
+  /** Puts the prepared log in the place of the present one, which is renamed to {@code kept}. */
+  @Internal
+  public static void swap(Volume volume, Path logDir, Path kept) throws IOException {
     volume.syncDirectory(logDir);
-    Path kept = keptFolder(volume, logDir);
     volume.move(logDir.resolve(FileNames.FOLDER), kept);
     volume.syncDirectory(logDir);
     finish(volume, logDir);
-    return kept;
+  }
+
+  /** Makes a prepared log count as one of Kafka's, so that the next start here is a takeover. */
+  @Internal
+  public static void markAsKafkas(Volume volume, Path folder, int nodeId, int epoch)
+      throws IOException {
+    volume.delete(folder.resolve(LogEndCheckpoint.FILE_NAME));
+    volume.replace(
+        folder.resolve(QuorumState.FILE_NAME), QuorumState.encodeUnelected(nodeId, epoch));
+  }
+
+  /**
+   * Whether a node of ours has written the log in a folder, even if Kafka was started on it since.
+   */
+  @Internal
+  public static boolean wasOurs(Volume volume, Path folder) throws IOException {
+    return volume.exists(folder.resolve(LogEndCheckpoint.FILE_NAME));
+  }
+
+  /** Makes a single node's own log ours again, after Kafka has failed to start on it. */
+  @Internal
+  public static void dropElection(Volume volume, Path logDir) throws IOException {
+    volume.delete(logDir.resolve(FileNames.FOLDER).resolve(QuorumState.FILE_NAME));
+  }
+
+  /** The logs that takeovers have kept, the latest last. */
+  @Internal
+  public static List<Path> keptIn(Volume volume, Path logDir) throws IOException {
+    return volume.list(logDir).stream()
+        .map(Volume.Entry::name)
+        .filter(it -> it.matches(Pattern.quote(KEPT_FOLDER) + "(\\.\\d+)?"))
+        .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+        .map(logDir::resolve)
+        .toList();
   }
 
   private static Path keptFolder(Volume volume, Path logDir) throws IOException {

@@ -50,6 +50,17 @@ record QuorumState(int leaderId, Set<Integer> voters) {
     return new QuorumState(first(LEADER_ID, json), Set.copyOf(voters));
   }
 
+  /** The file as Kafka writes it for a single voter, before that is elected. */
+  static ByteBuffer encodeUnelected(int nodeId, int epoch) {
+    return StandardCharsets.UTF_8.encode(
+        ("{\"clusterId\":\"\",\"leaderId\":-1,\"leaderEpoch\":"
+            + epoch
+            + ",\"votedId\":-1,\"appliedOffset\":0,"
+            + "\"currentVoters\":[{\"voterId\":"
+            + nodeId
+            + "}],\"data_version\":0}"));
+  }
+
   private static int first(Pattern field, String json) {
     Matcher found = field.matcher(json);
     return found.find() ? Integer.parseInt(found.group(1)) : UNKNOWN;

@@ -1,7 +1,9 @@
 package io.barnabas.metadata.takeover;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.controller.RecordTransactions;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;
@@ -11,11 +13,13 @@ import io.barnabas.protocol.metadata.AccessControlEntryRecord;
 import io.barnabas.protocol.metadata.ClientQuotaRecord;
 import io.barnabas.protocol.metadata.ConfigRecord;
 import io.barnabas.protocol.metadata.DelegationTokenRecord;
+import io.barnabas.protocol.metadata.FeatureLevelRecord;
 import io.barnabas.protocol.metadata.PartitionRecord;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
 import io.barnabas.protocol.metadata.UserScramCredentialRecord;
 import java.util.List;
+import java.util.Map;
 
 /** The cluster as Kafka's metadata log says it is, and as this node goes on with it. */
 public final class KafkaImage {
@@ -45,14 +49,38 @@ public final class KafkaImage {
    * registers anew; the features have the levels of this release.
    */
   public static ClusterImage takenOver(ClusterImage kafka, int nodeId) {
-    ImageDelta delta = new ImageDelta(ClusterImage.empty(kafka.clusterId()));
-    KnownFeature.recordsAt(MetadataVersion.NEWEST).forEach(delta::replay);
-    kafka.forEachRecord(
+    ImageDelta delta =
+        carriedOver(kafka, nodeId, KnownFeature.recordsAt(MetadataVersion.NEWEST), true);
+    delta.replay(new ProducerIdsRecord().brokerId(-1).nextProducerId(firstProducerId(kafka)));
+    return delta.applyUpTo(kafka.offset());
+  }
+
+  /**
+   * The reverse of {@link #takenOver}: a single node's image for a Kafka with these feature levels.
+   */
+  @Internal
+  public static ClusterImage rolledBack(ClusterImage own, int nodeId, Map<String, Short> levels) {
+    List<FeatureLevelRecord> features =
+        levels.entrySet().stream()
+            .map(it -> new FeatureLevelRecord().name(it.getKey()).featureLevel(it.getValue()))
+            .toList();
+    ImageDelta delta = carriedOver(own, nodeId, features, RollbackReview.hasGroupConfigs(levels));
+    delta.replay(new ProducerIdsRecord().brokerId(-1).nextProducerId(own.nextProducerId()));
+    return delta.applyUpTo(own.offset());
+  }
+
+  private static ImageDelta carriedOver(
+      ClusterImage image, int nodeId, List<FeatureLevelRecord> features, boolean hasGroupConfigs) {
+    ImageDelta delta = new ImageDelta(ClusterImage.empty(image.clusterId()));
+    features.forEach(delta::replay);
+    image.forEachRecord(
         record -> {
           switch (record) {
             case PartitionRecord partition -> delta.replay(ledBy(nodeId, partition));
             case TopicRecord topic -> delta.replay(topic);
-            case ConfigRecord config -> delta.replay(config);
+            case ConfigRecord config
+                when hasGroupConfigs || config.resourceType() != ConfigResource.Type.GROUP.id() ->
+                delta.replay(config);
             case AccessControlEntryRecord acl -> delta.replay(acl);
             case ClientQuotaRecord quota -> delta.replay(quota);
             case UserScramCredentialRecord credential -> delta.replay(credential);
@@ -60,8 +88,7 @@ public final class KafkaImage {
             default -> {}
           }
         });
-    delta.replay(new ProducerIdsRecord().brokerId(-1).nextProducerId(firstProducerId(kafka)));
-    return delta.applyUpTo(kafka.offset());
+    return delta;
   }
 
   /**

@@ -1,6 +1,4 @@
 package io.barnabas.conformance.faults;
-import java.util.HashSet;
-import java.util.TreeMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,11 +14,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
@@ -59,8 +59,8 @@ final class HiccupRun {
   private final AtomicLong sent = new AtomicLong();
   private final AtomicLong answered = new AtomicLong();
 
-/** Each hiccup, by the number of the first record that was sent in it. */
-private final TreeMap<Long, String> hiccups = new TreeMap<>(Map.of(0L, "the start"));
+  /** Each hiccup, by the number of the first record that was sent in it. */
+  private final TreeMap<Long, String> hiccups = new TreeMap<>(Map.of(0L, "the start"));
 
   private Admin admin;
 
@@ -130,12 +130,17 @@ private final TreeMap<Long, String> hiccups = new TreeMap<>(Map.of(0L, "the star
     List<String> ofKcat = stored(servers, KCAT_TOPIC);
     assertThat(Set.copyOf(ofKcat)).hasSize((int) sent.get());
     Set<String> seen = new HashSet<>();
-    Map<String, Long> repeats = ofKcat.stream().filter(it -> !seen.add(it))
-      .collect(Collectors.groupingBy(it -> hiccups.floorEntry(Long.parseLong(it)).getValue(), Collectors.counting()));
+    Map<String, Long> repeats =
+        ofKcat.stream()
+            .filter(it -> !seen.add(it))
+            .collect(
+                Collectors.groupingBy(
+                    it -> hiccups.floorEntry(Long.parseLong(it)).getValue(),
+                    Collectors.counting()));
     System.out.printf("%d records of each producer; kcat repeated %s%n", sent.get(), repeats);
   }
 
-/**
+  /**
    * The disk is a file on another one. Freezing that stalls syncs, and no write to the page cache.
    */
   private Machine start(int id, boolean isDedicated) throws IOException {
@@ -262,7 +267,7 @@ private final TreeMap<Long, String> hiccups = new TreeMap<>(Map.of(0L, "the star
 
   private void report(String name, Trouble trouble) throws Exception {
     hiccups.put(sent.get() - RECORDS_PER_SECOND, name); // kcat reads its input in blocks
-waitsMs.clear();
+    waitsMs.clear();
     trouble.run();
     Thread.sleep(10_000);
     await(() -> sent.get() - answered.get() < RECORDS_PER_SECOND / 4);

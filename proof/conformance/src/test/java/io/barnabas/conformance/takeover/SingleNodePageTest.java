@@ -73,12 +73,12 @@ class SingleNodePageTest {
       page.type("kafka-server-start.sh");
       page.awaitReady();
       ledger.add("Barnabas");
-      assertThat(page.begin(".kafka").awaitExit(1)).contains(".journal");
+      assertThat(page.begin("--dry-run").awaitExit(1)).contains("stop it first");
       page.stopBrokers();
-      page.type(".kafka");
-      page.begin(".kafka").awaitExit(1);
+      assertThat(page.type("--dry-run")).contains("metadata.version 4.3", "Nothing was changed");
+      page.type("barnabas rollback --config");
       writeTo(KafkaServer.V4_3.start(settings), "Kafka again");
-      assertThat(page.untyped()).allMatch(line -> line.startsWith("bin/barnabas metadata"));
+      assertThat(page.untyped()).isEmpty();
     }
   }
 
@@ -87,11 +87,9 @@ class SingleNodePageTest {
   void afterATakeoverByTheFirstReleaseNoProducerIdIsGivenTwice(KafkaServer release)
       throws Exception {
     PreviousRelease previous = PreviousRelease.build(PreviousRelease.FIRST);
-    try (ManualPageRunner page = startAndStop(release)) {
+    try (ManualPageRunner _ = startAndStop(release)) {
       writeTo(BrokerProcess.start(settings.madeBy(previous)), "the first release");
-      page.type(".kafka");
-      page.type("metadata export");
-      page.type("metadata import");
+      assertThat(RollbackCommandTest.rollBack(settings).exitCode()).isZero();
       writeTo(release.start(settings), "Kafka again");
     }
   }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.contentOf;
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Command;
-import io.barnabas.conformance.broker.Folders;
 import io.barnabas.conformance.broker.KafkaServer;
 import io.barnabas.conformance.broker.Tools;
 import io.barnabas.conformance.group.Eventually;
@@ -200,12 +199,9 @@ class TakeoverTest {
     return (int) Math.max(0, KafkaLife.DELETED_BELOW - committed);
   }
 
-  /** With its own metadata log back in its place, Kafka reads what was written meanwhile. */
   private void goBack(KafkaServer release, BrokerSettings settings, ClusterFacts before)
       throws IOException {
-    Path metadata = folder.resolve("data").resolve("__cluster_metadata-0");
-    Folders.delete(metadata);
-    Files.move(metadata.resolveSibling("__cluster_metadata-0.kafka"), metadata);
+    assertThat(RollbackCommandTest.rollBack(settings).exitCode()).isZero();
     try (BrokerProcess kafka = release.start(settings);
         KafkaLife life = new KafkaLife(kafka.broker())) {
       List<KafkaLife.Seen> read = life.readAll(List.of(new TopicPartition("again", 0)));
