@@ -1,7 +1,9 @@
 package io.barnabas.network;
 
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.io.IOException;
@@ -14,11 +16,12 @@ import org.slf4j.LoggerFactory;
  * Lets a connection begin when both sides have agreed on a key, and says in one line why they have
  * not. One shard.
  */
-final class TlsHandshake extends ChannelInboundHandlerAdapter {
+final class TlsHandshake extends ChannelDuplexHandler {
   private static final Logger LOG = LoggerFactory.getLogger(TlsHandshake.class);
 
   private final NettyTransport transport;
   private boolean failed;
+  private boolean isClosedHere;
 
   TlsHandshake(NettyTransport transport) {
     this.transport = transport;
@@ -42,14 +45,23 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
     }
   }
 
+  @Override
+  public void close(ChannelHandlerContext context, ChannelPromise promise) {
+    isClosedHere = true;
+    ChannelFuture _ = context.close(promise);
+  }
+
   private void fail(ChannelHandlerContext context, Throwable cause) {
     String why = reason(cause);
-    transport
-        .loggable(context.channel(), why)
-        .ifPresent(
-            it ->
-                LOG.warn(
-                    "TLS handshake failed with {}: {}", context.channel().remoteAddress(), it));
+    // A node gives up its probes during their handshakes, and neither side is at fault then.
+    if (!isClosedHere && !why.contains("user_canceled")) {
+      transport
+          .loggable(context.channel(), why)
+          .ifPresent(
+              it ->
+                  LOG.warn(
+                      "TLS handshake failed with {}: {}", context.channel().remoteAddress(), it));
+    }
     context.fireExceptionCaught(new IOException("No TLS: " + why, cause));
     failed = true;
   }

@@ -32,6 +32,7 @@ import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.session.BrokerProbe;
 import io.barnabas.metadata.store.LocalMetadataStore;
+import io.barnabas.protocol.primitive.RawTaggedField;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.quorum.QuorumMember;
 import io.barnabas.replication.InSyncChanges;
@@ -45,6 +46,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,7 +116,7 @@ public final class ClusterMember {
     this.controller = controller(config, home, network, logDirs, address);
     BrokerProbe probe = new BrokerProbe(home, network.toBrokers(), config.interBrokerListener());
     this.silentPeers = new SilentPeers(home, config, controller::image, probe);
-    this.heartbeats = new Heartbeats(home, controller, config, silentPeers);
+    this.heartbeats = new Heartbeats(home, controller, config, this::reports);
     this.client = new ControllerClient(home, controller);
     this.proposals = new IsrProposals(home, config.nodeId(), heartbeats, client);
     StoppedPeers peers =
@@ -142,6 +144,14 @@ public final class ClusterMember {
             home, config, controller, logDirs, local.logDirWatch(), local.partitions().faults());
     this.slowDisks = new SlowDisks(config, home, network.toBrokers(), logDirs, local);
     directories.include(slowDisks);
+  }
+
+  /** What the controller needs for its early verdicts. */
+  private List<RawTaggedField> reports() {
+    return Stream.of(
+            silentPeers.field(), partitions().leaderAcked().field(home.clock().monotonicNs()))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   private static ControllerLink controller(

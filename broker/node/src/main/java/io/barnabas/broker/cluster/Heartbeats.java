@@ -17,6 +17,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerHeartbeatResponse;
+import io.barnabas.protocol.primitive.RawTaggedField;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.Objects;
@@ -50,7 +51,7 @@ final class Heartbeats {
   private final int nodeId;
   private final long intervalMs;
   private final EarlyVerdict isolation;
-  private final SilentPeers peers;
+  private final Supplier<List<RawTaggedField>> reports;
   private final boolean isLocal;
   private final CompletableFuture<Void> inService = new CompletableFuture<>();
   private final CompletableFuture<Void> left = new CompletableFuture<>();
@@ -69,7 +70,11 @@ final class Heartbeats {
   private boolean isFailing;
   private boolean isReplaced;
 
-  Heartbeats(Shard home, ControllerLink controller, BrokerConfig config, SilentPeers peers) {
+  Heartbeats(
+      Shard home,
+      ControllerLink controller,
+      BrokerConfig config,
+      Supplier<List<RawTaggedField>> reports) {
     this.home = home;
     this.controller = controller;
     this.nodeId = config.nodeId();
@@ -78,7 +83,7 @@ final class Heartbeats {
     this.isolation =
         new EarlyVerdict(
             home.clock(), detection.ownSessionMs(), config.cluster().sessionTimeoutMs());
-    this.peers = peers;
+    this.reports = reports;
     this.isLocal = config.cluster().isAlone();
     this.tasks = new Tasks(home);
     this.beats =
@@ -216,7 +221,7 @@ final class Heartbeats {
             .offlineLogDirs(failedDirectories.get())
             .cordonedLogDirs(cordoned)
             .wantShutDown(isLeaving)
-            .unknownTaggedFields(peers.heartbeatFields());
+            .unknownTaggedFields(reports.get());
     return controller
         .submit(new Command.BrokerHeartbeat(request))
         .thenApply(answer -> onAnswer(request, answer))

@@ -11,7 +11,6 @@ import io.barnabas.metadata.session.BrokerProbe;
 import io.barnabas.metadata.session.FailureDetection;
 import io.barnabas.metadata.session.PeerReport;
 import io.barnabas.protocol.primitive.RawTaggedField;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -78,8 +77,10 @@ final class SilentPeers {
         });
   }
 
-  List<RawTaggedField> heartbeatFields() {
-    return isOn ? List.of(new PeerReport(new TreeSet<>(silent.keySet())).field()) : List.of();
+  Optional<RawTaggedField> field() {
+    return isOn
+        ? Optional.of(new PeerReport(new TreeSet<>(silent.keySet())).field())
+        : Optional.empty();
   }
 
   void close() {

@@ -5,6 +5,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.integrity.Scrubber;
+import io.barnabas.metadata.session.LeaderAckedTopics;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Role;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ public final class Partitions {
   private final AppendAllowances rooms = new AppendAllowances();
   private final ReplicaFaults faults = new ReplicaFaults();
   private final OfflinePartitions offline = new OfflinePartitions();
+  private final LeaderAckedTopics leaderAcked = new LeaderAckedTopics();
 
   public Partitions(List<ShardPartitions> shards) {
     this.shards = List.copyOf(shards);
@@ -39,6 +41,11 @@ public final class Partitions {
 
   public ReplicaFaults faults() {
     return faults;
+  }
+
+  @Internal
+  public LeaderAckedTopics leaderAcked() {
+    return leaderAcked;
   }
 
   /** The partitions that can't be had. */

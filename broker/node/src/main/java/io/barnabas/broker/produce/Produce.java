@@ -211,6 +211,9 @@ public final class Produce {
           "The topic %s is read-only, as after a cutover to another cluster. Write there, or unlock it with kafka-configs.sh --alter --topic %s --delete-config %s"
               .formatted(topic.name(), topic.name(), TopicLock.SETTING));
     }
+    if (acks != RequiredAcks.ALL) {
+      partitions.leaderAcked().add(topic.name());
+    }
     try {
       ByteBuffer batches = batchesOf(data);
       TopicPartition partition = new TopicPartition(topic.name(), data.index());

@@ -9,6 +9,7 @@ import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntToLongFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,6 +53,7 @@ final class BrokerJudge {
   private final BiConsumer<Integer, String> fence;
   private final EarlyVerdict own;
   private final PeerReports reports;
+  private final Map<Integer, Predicate<String>> leaderAcked = new TreeMap<>();
   private long cutCheckNs;
   private @Nullable Layout layout;
 
@@ -89,7 +92,28 @@ final class BrokerJudge {
     cutCheckNs = clock.monotonicNs();
   }
 
-  void onReport(int reporter, PeerReport report) {
+  void onHeartbeat(BrokerHeartbeatRequest request) {
+    leaderAcked.put(request.brokerId(), LeaderAckedTopics.in(request));
+    PeerReport.in(request).ifPresent(report -> onReport(request.brokerId(), report));
+  }
+
+  /**
+   * Whether a leader may hold acknowledged records that no follower has. Any broker's word counts,
+   * because a new controller has not heard from the leader, and a producer's next batch may go to
+   * it.
+   */
+  private boolean mustKeepLeading(int leader, String topic) {
+    BrokerSession session = sessions.get(leader);
+    return session != null
+        && !session.isRefused()
+        && leaderAcked.values().stream().anyMatch(it -> it.test(topic));
+  }
+
+  private IsrShrink newShrink(Set<Integer> well) {
+    return new IsrShrink(controller, reports, well, this::mustKeepLeading);
+  }
+
+  private void onReport(int reporter, PeerReport report) {
     Set<Integer> known = new TreeSet<>(report.unreachable());
     known.retainAll(sessions.keySet());
     reports.add(reporter, known, this::onReached);
@@ -111,6 +135,7 @@ final class BrokerJudge {
   /** Called at each tick of the sessions' clock. */
   void review(long lateMs) {
     Map<Integer, BrokerSession> members = members();
+    leaderAcked.keySet().retainAll(members.keySet());
     reports.retain(id -> members.containsKey(id) && !isFenced(id));
     long troubled = members.values().stream().filter(this::isTroubled).count();
     // A dedicated controller is one more node that is known to be well.
@@ -199,7 +224,7 @@ final class BrokerJudge {
                   it -> !culprits.contains(it.getKey()) && it.getValue().isPunctualFor(sessionMs))
               .count();
       if (EarlyVerdict.isAllowed(culprits.size(), punctual + judges, members.size() + judges)) {
-        new IsrShrink(controller, reports, well).ofCuts(timeoutMs);
+        newShrink(well).ofCuts(timeoutMs);
       }
     }
   }
@@ -256,10 +281,7 @@ final class BrokerJudge {
       if (session.stalledMs() >= FULL_METADATA_STALL_MS + layout().partitions()) {
         fenceEarly(id, session, entry.getValue());
       } else if (!session.isDemoted()) {
-        needed =
-            needed == null
-                ? new IsrShrink(controller, reports, well).without(ill.keySet())
-                : needed;
+        needed = needed == null ? newShrink(well).without(ill.keySet()) : needed;
         if (needed.contains(id)) {
           log.warn(
               "Broker {} leaves each ISR that can spare it: {}. It stays in service for the other partitions",

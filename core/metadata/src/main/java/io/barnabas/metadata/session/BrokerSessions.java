@@ -268,7 +268,7 @@ public final class BrokerSessions {
     }
     BrokerSession session = sessionOf(broker);
     session.onHeartbeat(connection);
-    PeerReport.in(request).ifPresent(report -> judge.onReport(broker.id(), report));
+    judge.onHeartbeat(request);
     if (session.isDueForProbe()) {
       note(broker, probe.probeOnce(broker));
     }

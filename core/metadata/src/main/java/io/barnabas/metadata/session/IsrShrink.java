@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.IntToLongFunction;
 import org.slf4j.Logger;
@@ -30,6 +31,7 @@ final class IsrShrink {
   private final Elections elections;
   private final PeerReports reports;
   private final Set<Integer> well;
+  private final BiPredicate<Integer, String> mustKeepLeading;
   private final Set<Integer> needed = new TreeSet<>();
   private final List<Change> refused = new ArrayList<>();
   private final Map<Integer, Demotion> byLeader = new TreeMap<>();
@@ -46,8 +48,14 @@ final class IsrShrink {
 
   /**
    * @param well the brokers that may take over
+   * @param mustKeepLeading by leader and topic
    */
-  IsrShrink(Controller controller, PeerReports reports, Set<Integer> well) {
+  IsrShrink(
+      Controller controller,
+      PeerReports reports,
+      Set<Integer> well,
+      BiPredicate<Integer, String> mustKeepLeading) {
+    this.mustKeepLeading = mustKeepLeading;
     this.controller = controller;
     this.image = controller.image();
     this.elections = controller.elections();
@@ -134,7 +142,10 @@ final class IsrShrink {
     for (TopicImage topic : image.topics().all()) {
       for (int number = 0; number < topic.partitions().size(); number++) {
         List<Integer> leaving = leavingOf.apply(topic.partitions().get(number));
-        if (!leaving.isEmpty() && canSpare(topic, number, leaving)) {
+        int leader = topic.partitions().get(number).leader();
+        if (leaving.contains(leader) && mustKeepLeading.test(leader, topic.name())) {
+          needed.addAll(leaving);
+        } else if (!leaving.isEmpty() && canSpare(topic, number, leaving)) {
           changes.add(new Change(topic, number, leaving));
         } else if (!leaving.isEmpty()) {
           needed.addAll(leaving);
