@@ -43,7 +43,11 @@ public record FutureEnd(LogIdentity source, LogIdentity copy, long endOffset)
     SegmentPaths copiedEnd = new SegmentPaths(copy.folder(), endOffset);
     copyIfThere(volume, end.producerSnapshot(), copiedEnd.producerSnapshot());
     for (String name :
-        List.of(LeaderEpochs.FILE_NAME, LocalTier.CHECKPOINT_FILE, MissingSegments.FILE_NAME)) {
+        List.of(
+            LeaderEpochs.FILE_NAME,
+            LocalTier.CHECKPOINT_FILE,
+            LocalTier.COMPLETE_FLAG,
+            MissingSegments.FILE_NAME)) {
       copyIfThere(volume, source.folder().resolve(name), copy.folder().resolve(name));
     }
     if (endsBefore(volume)) {

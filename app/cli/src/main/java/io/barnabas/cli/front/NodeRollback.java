@@ -35,8 +35,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Carries out a {@link RollbackPlan}. Each step can be repeated, and a {@link KafkaBarrier} stays
- * until the last is done.
+ * Carries out a {@link RollbackPlan}. Each step can be repeated, and a {@link KafkaBarrier} keeps
+ * Kafka out while the journal or the metadata log is incomplete.
  */
 record NodeRollback(Volume volume, BrokerConfig config, PrintStream out) {
   private Path metadataDir() {

@@ -1,5 +1,6 @@
 package io.barnabas.cli.front;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.takeover.RollbackPlan;
@@ -171,6 +172,39 @@ class NodeRollbackTest {
     assertRefused("metadata.log.dir", "--override", "metadata.log.dir=" + folder);
     Files.createDirectory(data.resolve("unknown-0"));
     assertRefused("does not know the partitions unknown-0");
+    Files.move(data.resolve("orders-0"), folder.resolve("orders-0"));
+    assertRefused("orders-0 have no folder");
+  }
+
+  /** A copy of a running broker's directory is what a crash leaves. */
+  @Test
+  void journalRecordsThatNoFolderClaimsAreKept() throws IOException {
+    Path crashed = folder.resolve("crashed");
+    live(_ -> copy(data, crashed));
+    Path id = crashed.resolve("orders-0/partition.metadata");
+    Path saved = Files.move(id, folder.resolve("saved"));
+    assertThat(rollBack("--override", "log.dirs=" + crashed).err())
+        .contains("records of orders-0", "Start and stop");
+    assertThat(crashed.resolve(KafkaBarrier.NAME)).exists();
+
+    Files.move(saved, id);
+    assertThat(rollBack("--override", "log.dirs=" + crashed).out())
+        .contains("Write the journal", "can start");
+    assertThat(crashed.resolve("orders-0/00000000000000000000.log"))
+        .content(ISO_8859_1)
+        .contains("one");
+    assertThat(crashed.resolve("1.journal")).doesNotExist();
+  }
+
+  private static void copy(Path from, Path to) {
+    try (Stream<Path> paths = Files.walk(from)) {
+      for (Path path : paths.filter(it -> !it.endsWith(".lock")).toList()) {
+        Files.copy(
+            path, to.resolve(from.relativize(path).toString()), StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @ParameterizedTest
@@ -205,14 +239,7 @@ class NodeRollbackTest {
     int changes = 0;
     for (boolean isComplete = false; !isComplete; changes++) {
       new NioVolume().deleteRecursively(data);
-      try (Stream<Path> paths = Files.walk(original)) {
-        for (Path path : paths.toList()) {
-          Files.copy(
-              path,
-              data.resolve(original.relativize(path).toString()),
-              StandardCopyOption.COPY_ATTRIBUTES);
-        }
-      }
+      copy(original, data);
       isComplete = runCutOffAfter(changes);
       assertThat(
               Files.exists(data.resolve("__cluster_metadata-0"))

@@ -4,7 +4,6 @@ import static io.barnabas.broker.backup.RestorePointProtocol.SEED_TAG;
 import static io.barnabas.broker.backup.RestorePointProtocol.VERSION;
 import static io.barnabas.broker.backup.RestorePointProtocol.field;
 import static io.barnabas.broker.backup.RestorePointProtocol.find;
-import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.replication.remote.SeedSource.refusal;
 import static java.util.concurrent.CompletableFuture.completedStage;
@@ -36,6 +35,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -88,31 +88,41 @@ public record SeedRequests(
     ClusterImage now = image.get();
     TopicImage topic = now.topics().find(log.topicId());
     int number = log.topicPartition().partition();
+    if (topic == null) {
+      return completedStage(Optional.empty());
+    }
+    PartitionImage partition = topic.partitions().get(number);
     List<Integer> leaving =
-        topic == null
-            ? List.of()
-            : topic.partitions().get(number).replicaSet().removing().stream()
-                .filter(
-                    id ->
-                        id != self
-                            && now.brokers().get(id) instanceof BrokerRegistration it
-                            && !it.isFenced())
-                .toList();
+        partition.replicaSet().removing().stream()
+            .filter(
+                id ->
+                    id != self
+                        && id != partition.leader()
+                        && now.brokers().get(id) instanceof BrokerRegistration it
+                        && !it.isFenced())
+            .toList();
     var request =
         new ReplicaSeedRequest().topicId(log.topicId()).partition(number).checksTiering(true);
+    Function<Integer, CompletionStage<Long>> startOn =
+        id ->
+            ask(asker, id, request)
+                .thenApply(ReplicaSeedResponse::firstLocalOffset)
+                .exceptionally(recovery(_ -> -1L));
     return Stages.gather(
             leaving,
             id ->
-                ask(asker, id, request)
-                    .handle(
-                        outcome(
-                            (it, failure) ->
-                                new LeavingReplica(
-                                    id, failure == null ? it.firstLocalOffset() : -1))))
+                startOn
+                    .apply(id)
+                    .thenCombine(
+                        startOn.apply(partition.leader()),
+                        (own, leaders) -> new LeavingReplica(id, own, leaders)))
         .thenApply(
             all ->
                 all.stream()
-                    .filter(it -> it.localStartOffset() >= 0)
+                    .filter(
+                        it ->
+                            it.localStartOffset() >= 0
+                                && it.localStartOffset() < it.leadersLocalStart())
                     .min(Comparator.comparingLong(LeavingReplica::localStartOffset)));
   }
 

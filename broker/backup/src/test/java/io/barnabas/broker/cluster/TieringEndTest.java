@@ -210,6 +210,22 @@ class TieringEndTest {
     tiered.assertStartsAt(start);
   }
 
+  /** The leader's local log starts within a segment that another leader has uploaded. */
+  @Test
+  void aCopyStartsWhereTheLeadersLocalLogDoes() {
+    replaceDisks(3);
+    tiered.fill(20);
+    tiered.setForCluster("follower.fetch.last.tiered.offset.enable=false");
+    reassign(3, 1, 2);
+    tiered.cluster.await(() -> topic.partition().leader() == 3);
+    tiered.set("local.retention.bytes=3000");
+    reassign(3, 1, 4);
+    topic.pass(10);
+    assertThat(tiered.localStart(3)).isNotEqualTo(tiered.localStart(1));
+    assertThat(tiered.localStart(4)).isEqualTo(tiered.localStart(3));
+    tiered.assertStartsAt(0);
+  }
+
   @Test
   void aMoveWaitsWhileTheLeavingReplicaHasTheOnlyGoodCopy() {
     replaceDisks(1, 2);
@@ -222,7 +238,7 @@ class TieringEndTest {
     try (Warnings warnings = new Warnings()) {
       reassign(1, 2, 4);
       topic.pass(30);
-      assertThat(warnings.with("the last copy of offset 9, on broker 3")).isNotEmpty();
+      assertThat(warnings.with("broker 3 would delete the last copy of offsets 0 to")).isNotEmpty();
     }
     assertThat(topic.partition().replicas()).contains(3);
     tiered.cluster.await(tiered.bucket.connect().put(key, intact).toCompletableFuture());

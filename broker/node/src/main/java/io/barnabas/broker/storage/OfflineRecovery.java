@@ -18,15 +18,12 @@ import io.barnabas.log.directory.FolderOwner;
 import io.barnabas.log.directory.Inventory;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.PartitionFolder;
-import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.integrity.EpochCheckpoint;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalKey;
 import io.barnabas.log.journal.JournalTerms;
-import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.log.segment.TailMemory;
 import io.barnabas.log.write.ShardJournal;
-import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -90,11 +87,11 @@ public final class OfflineRecovery {
     ShardJournal used =
         ShardJournal.of(shard, journal, TailMemory.withBursts(TAIL_BYTES, TAIL_BYTES));
     CompletionStage<?> written =
-        Stages.each(
-                shard,
-                LogDirs.partitionsIn(directory.partitionFolders()),
-                PARALLEL_LOGS,
-                it -> recover(it, used))
+        shard
+            .disk()
+            .laneOf(directory.path())
+            .submit(volume -> identify(volume, journal))
+            .thenCompose(logs -> Stages.each(shard, logs, PARALLEL_LOGS, it -> recover(it, used)))
             .thenCompose(_ -> new OffsetCheckpoints(List.of(directory), _ -> true).write(offsets))
             .thenCompose(
                 failed ->
@@ -114,41 +111,33 @@ public final class OfflineRecovery {
         .thenApply(_ -> journal.loss());
   }
 
-  private CompletionStage<?> recover(TopicPartition partition, ShardJournal journal) {
-    return shard
-        .disk()
-        .laneOf(directory.path())
-        .submit(volume -> identify(volume, partition))
-        .thenCompose(log -> log.isEmpty() ? Stages.done() : recover(log.get(), journal))
-        .exceptionally(
-            recovery(
-                failure -> {
-                  throw new LogException.StorageFailure(
-                      "%s can't be recovered: %s. Start Barnabas to have it repaired, or run `barnabas verify --salvage`"
-                          .formatted(partition, failure.getMessage()),
-                      failure);
-                }));
-  }
-
   /**
-   * A folder gets its topic id before its first record. An old Kafka's folders get theirs when
-   * Barnabas opens them.
+   * Fails if the journal has records that no folder claims. Only a broker can tell whether their
+   * topic still exists.
    */
-  private Optional<LogIdentity> identify(Volume volume, TopicPartition partition)
-      throws IOException {
-    Path folder = directory.path().resolve(partition.toString());
-    Optional<Uuid> id = FolderOwner.topicIdIn(volume, folder);
-    if (id.isEmpty()
-        && volume.list(folder).stream()
-            .anyMatch(it -> it.name().endsWith(SegmentPaths.LOG) && it.sizeBytes() > 0)) {
-      throw new IOException(PartitionMetadata.FILE_NAME + " is missing or corrupt");
+  private List<LogIdentity> identify(Volume volume, Journal journal) {
+    List<LogIdentity> logs = new ArrayList<>();
+    for (TopicPartition partition : LogDirs.partitionsIn(directory.partitionFolders())) {
+      FolderOwner.topicIdIn(volume, directory.path().resolve(partition.toString()))
+          .ifPresent(
+              id -> {
+                logs.add(directory.identity(partition, id));
+                keys.add(new JournalKey(id, partition.topic(), partition.partition()));
+              });
     }
-    return id.map(it -> directory.identity(partition, it));
+    for (JournalKey key : journal.keysWithAppends()) {
+      if (!keys.contains(key)) {
+        throw new LogException.StorageFailure(
+            "The journal of %s has records of %s-%d, but no folder has their topic id. Start and stop Barnabas once"
+                .formatted(directory.path(), key.topic(), key.partition()),
+            null);
+      }
+    }
+    return logs;
   }
 
   private CompletionStage<Void> recover(LogIdentity identity, ShardJournal journal) {
     TopicPartition partition = identity.topicPartition();
-    keys.add(new JournalKey(identity.topicId(), partition.topic(), partition.partition()));
     return shard
         .disk()
         .laneOf(directory.path())
@@ -174,7 +163,15 @@ public final class OfflineRecovery {
                               ? CompletableFuture.<Void>failedStage(failure.get())
                               : Stages.done())
                   .thenRun(() -> note(log));
-            });
+            })
+        .exceptionally(
+            recovery(
+                failure -> {
+                  throw new LogException.StorageFailure(
+                      "%s can't be recovered: %s. Start Barnabas to have it repaired, or run `barnabas verify --salvage`"
+                          .formatted(partition, failure.getMessage()),
+                      failure);
+                }));
   }
 
   private void note(PartitionLog log) {

@@ -30,10 +30,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Clears the log directories at the start: deletes what was being deleted when the last run ended,
- * and the logs of partitions that were given to others meanwhile, who have all that is in them.
- * Puts aside the logs of partitions that the cluster does not have (any more), so that a new topic
- * of the same name finds its place empty; they are kept under a name that ends in {@code -stray},
- * as in Kafka. To be used on the shard that opened the directories.
+ * and the logs of partitions that were given to others meanwhile, if one of those leads them. Puts
+ * aside the logs of partitions that the cluster does not have (any more), so that a new topic of
+ * the same name finds its place empty; they are kept under a name that ends in {@code -stray}, as
+ * in Kafka. To be used on the shard that opened the directories.
  */
 public final class StrayLogs {
   private static final Logger log = LoggerFactory.getLogger(StrayLogs.class);
@@ -148,7 +148,11 @@ public final class StrayLogs {
     }
     Map<TopicPartition, Optional<Uuid>> expected = new LinkedHashMap<>();
     for (TopicPartition partition : logDirs.placement().in(directory)) {
-      expected.put(partition, given.topicId(partition));
+      expected.put(
+          partition,
+          given
+              .topicId(partition)
+              .filter(_ -> given.contains(partition) || given.isSafeElsewhere(partition)));
     }
     return putAside(shard, directory.path(), expected)
         .thenCompose(

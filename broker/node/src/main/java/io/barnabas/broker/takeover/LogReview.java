@@ -34,13 +34,18 @@ final class LogReview {
 
   static List<Finding> of(Volume volume, ClusterImage image, List<DirectorySummary> directories)
       throws IOException {
+    return compare(volume, image, directories).findings();
+  }
+
+  static LogReview compare(Volume volume, ClusterImage image, List<DirectorySummary> directories)
+      throws IOException {
     LogReview review = new LogReview(volume, image);
     for (DirectorySummary directory : directories) {
       for (PartitionFolder folder : directory.partitionFolders()) {
         review.look(directory.path().resolve(folder.name()), folder);
       }
     }
-    return review.findings();
+    return review;
   }
 
   private void look(Path path, PartitionFolder folder) throws IOException {
@@ -90,7 +95,11 @@ final class LogReview {
     return findings;
   }
 
-  private Set<String> missing() {
+  Set<String> strays() {
+    return strays;
+  }
+
+  Set<String> missing() {
     Set<String> missing = new TreeSet<>();
     for (TopicImage topic : image.topics().all()) {
       for (int partition = 0; partition < topic.partitions().size(); partition++) {

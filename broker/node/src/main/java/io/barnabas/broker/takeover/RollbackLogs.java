@@ -122,18 +122,25 @@ final class RollbackLogs {
     return findings;
   }
 
-  /** Kafka deletes the logs that its metadata does not know, or sets them aside. */
-  List<Finding> compareWith(ClusterImage image) {
-    List<String> unknown =
-        logs.keySet().stream()
-            .filter(it -> image.topics().findPartition(it.topic(), it.partition()) == null)
-            .map(TopicPartition::toString)
-            .toList();
-    return unknown.isEmpty()
-        ? List.of()
-        : List.of(
-            Finding.refused(
-                "The metadata does not know the partitions %s. Check metadata.log.dir. If their topics were deleted, start and stop Barnabas once"
-                    .formatted(some(unknown))));
+  /**
+   * Kafka would set a log aside that its metadata does not know, and start a missing one with no
+   * data.
+   */
+  List<Finding> compareWith(ClusterImage image) throws IOException {
+    LogReview review = LogReview.compare(volume, image, directories);
+    List<Finding> findings = new ArrayList<>();
+    if (!review.strays().isEmpty()) {
+      findings.add(
+          Finding.refused(
+              "The metadata does not know the partitions %s, or not under the topic ids of their folders. Check metadata.log.dir, or start and stop Barnabas once"
+                  .formatted(some(review.strays()))));
+    }
+    if (!review.missing().isEmpty()) {
+      findings.add(
+          Finding.refused(
+              "The partitions %s have no folder. Check log.dirs. After a restore, let Barnabas finish its downloads. Otherwise start and stop it once"
+                  .formatted(some(review.missing()))));
+    }
+    return findings;
   }
 }

@@ -87,7 +87,7 @@ public record RollbackPlan(
       }
       image = Optional.of(found.image());
       findings.addAll(RollbackReview.of(found.image(), levels));
-      if (isSingle) {
+      if (isSingle && (isOurs || directories.haveBarrier(volume))) {
         findings.addAll(logs.compareWith(found.image()));
       }
     }

@@ -139,7 +139,7 @@ public final class LogDirectory {
         content.lacksLogStarts()
             ? Stages.settled(update(CheckpointFile.LOG_START_OFFSET, Map.of()))
             : Stages.done();
-    CompletionStage<Void> barrier = Stages.settled(submit(new KafkaBarrier(path)::raise));
+    CompletionStage<Void> barrier = submit(new KafkaBarrier(path)::tryToRaise);
     return submit(volume -> content.generations().begin(volume, id))
         .thenCompose(_ -> Stages.all(List.of(starts, barrier)));
   }

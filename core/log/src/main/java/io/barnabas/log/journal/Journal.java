@@ -111,6 +111,12 @@ public final class Journal {
     return recovered.keys().contains(key);
   }
 
+  /** The logs of which the start has found appends. */
+  @Internal
+  public List<JournalKey> keysWithAppends() {
+    return recovered.keys().stream().filter(it -> !recovered.of(it).appends().isEmpty()).toList();
+  }
+
   /** The last file that was found, 0 if there was none. */
   public long foundSequence() {
     return foundSequence;

@@ -12,6 +12,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;
+import io.barnabas.metadata.image.RetentionHold;
 import io.barnabas.metadata.image.Tiering;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorLink;
@@ -97,13 +98,14 @@ public final class RollbackReview {
   }
 
   private void reviewTopics() {
+    Tiering tiering = new Tiering(image);
     add(
         REFUSED,
-        topics(Tiering::isEnabled),
+        tiering.topics().filter(tiering::isOwn).map(TopicImage::name),
         it ->
             "Kafka can't read the bucket of the tiered topics "
                 + it
-                + ". Start Barnabas, and have it download their records: set local.retention.ms=-2,local.retention.bytes=-2,remote.log.copy.disable=false,remote.storage.enable=false,remote.log.delete.on.disable=true on each");
+                + ". Start Barnabas 0.7.0 or later on all brokers, and have it download their records: set local.retention.ms=-2,local.retention.bytes=-2,remote.log.copy.disable=false,remote.storage.enable=false,remote.log.delete.on.disable=true on each");
     add(
         REFUSED,
         MirrorLink.all(image).stream().map(MirrorLink::name),
@@ -130,6 +132,15 @@ public final class RollbackReview {
             "Kafka ignores the topic configs "
                 + it
                 + ". It may require you to delete them before you change another config of their topic");
+    add(
+        KEPT,
+        image.topics().all().stream()
+            .map(TopicImage::name)
+            .filter(it -> RetentionHold.of(image, it).restoredMs() > 0),
+        it ->
+            "Kafka applies retention at once to the restored topics "
+                + it
+                + ". Raise their retention first if it is still suspended");
     if (!TopicFeatureRules.admit(image, new BrokerRegistrationRequest())
         && image.brokers().size() > 1) {
       findings.add(

@@ -31,6 +31,14 @@ public final class EffectiveRetention {
         : all;
   }
 
+  /** The local retention. A limit that equals that of the whole log is suspended with it. */
+  RemoteTerms.Limits localLimits() {
+    RemoteTerms.Limits local = log.terms().localRetention();
+    return new RemoteTerms.Limits(
+        local.ms() == configured().ms() ? limits().ms() : local.ms(),
+        local.bytes() == configured().bytes() ? limits().bytes() : local.bytes());
+  }
+
   private LogConfig.Retention configured() {
     return log.local().config().retention();
   }

@@ -38,6 +38,9 @@ public final class RemoteMemory {
   final DividedMemory blocks;
   final DividedMemory indexes;
 
+  /** The size of the downloads that the last measurement of free disk space may not show. */
+  final LongAdder downloadingBytes = new LongAdder();
+
   /** What new replicas have read back from the bucket. They take turns, so they share one pace. */
   final LongAdder verifiedBytes = new LongAdder();
 

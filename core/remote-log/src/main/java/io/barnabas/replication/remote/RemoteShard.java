@@ -96,8 +96,8 @@ public final class RemoteShard implements RemoteLogs {
     CompletionStage<Boolean> havePeersEndedTiering(Shard asker, LogIdentity log);
 
     /**
-     * The lowest local log start offset of the replicas that a reassignment is about to remove, and
-     * that respond.
+     * Of the replicas that a reassignment is about to remove, the one whose local log starts
+     * furthest before the leader's.
      */
     CompletionStage<Optional<LeavingReplica>> oldestLeavingReplica(Shard asker, LogIdentity log);
 
@@ -109,7 +109,7 @@ public final class RemoteShard implements RemoteLogs {
   }
 
   /** A replica whose local log is deleted when its partition's reassignment completes. */
-  public record LeavingReplica(int broker, long localStartOffset) {}
+  public record LeavingReplica(int broker, long localStartOffset, long leadersLocalStart) {}
 
   /** The broker's settings, of which some change at run time. */
   public record Settings(
@@ -282,6 +282,10 @@ public final class RemoteShard implements RemoteLogs {
   /** The pause before a throttled upload checks the quota again. */
   CompletionStage<Void> throttle() {
     return Stages.after(shard, THROTTLE_MS);
+  }
+
+  LongAdder downloadingBytes() {
+    return memory.downloadingBytes;
   }
 
   LongAdder verifiedBytes() {

@@ -38,6 +38,7 @@ final class RemoteTask {
   private boolean isEnded;
   private boolean isAskedToConfirm;
   private @Nullable String trouble;
+  private @Nullable String heldMove;
 
   // A replica waiting for an upload polls with back-off while its log and catalog are unchanged.
   private long polledState = -1;
@@ -61,8 +62,17 @@ final class RemoteTask {
 
   Optional<String> trouble() {
     return Optional.ofNullable(trouble)
+        .or(() -> Optional.ofNullable(heldMove))
         .or(ending::trouble)
         .or(() -> Optional.ofNullable(writer).flatMap(CatalogWriter::trouble));
+  }
+
+  /** Notes why this replica holds up its reassignment, or null if it no longer does. */
+  void noteHeldMove(@Nullable String cause) {
+    if (cause != null && heldMove == null) {
+      LOG.warn("The reassignment of {} waits: {}", log.local().topicPartition(), cause);
+    }
+    heldMove = cause;
   }
 
   /** The leader's backup state; empty for a follower. */

@@ -1,108 +1,138 @@
 package io.barnabas.replication.remote;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.completedStage;
-import static java.util.concurrent.CompletableFuture.failedStage;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogException;
-import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.replication.RemoteLog.Leader;
 import io.barnabas.replication.remote.RemoteShard.LeavingReplica;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
- * Reads and verifies the objects that are to take the place of a local copy: those of the leader's
- * local log, and of each replica that a reassignment removes. Use an instance only once, on the
+ * Reads and verifies the objects that are to take the place of a local copy. Confined to the
  * partition's shard.
  */
-final class SeedCheck {
-  private final TieredLog log;
-  private final RemoteShard remote;
-  private final Leader leader;
-  private final Catalog catalog;
-  private final long leadersLocalStart;
-  private final CompletableFuture<Void> verified = new CompletableFuture<>();
-  private long verifiedEnd;
+record SeedCheck(TieredLog log, Leader leader) {
+  private static final long MIN_REST_MS = 5_000;
+  private static final long MAX_REST_MS = 600_000;
 
-  SeedCheck(TieredLog log, Leader leader, Catalog catalog, long leadersLocalStart) {
-    this.log = log;
-    this.remote = log.remote();
-    this.leader = leader;
-    this.catalog = catalog;
-    this.leadersLocalStart = leadersLocalStart;
+  /** Limits the bytes that are read again and again before a lost object. */
+  private static final int REST_FACTOR = 10;
+
+  private RemoteShard remote() {
+    return log.remote();
   }
 
   /**
-   * Completes with true if the objects are intact, and fails if the follower should copy the
-   * leader's log instead. Completes with false if neither will do, because only a leaving replica
-   * has a lost object's records.
+   * Waits until the bucket is proved to have the records that only a leaving replica has on its
+   * disk. Copying the leader's log would not save those, as when the leader itself began with a
+   * seed.
    */
-  CompletionStage<Boolean> run() {
-    return remote
-        .host()
-        .oldestLeavingReplica(remote.shard(), log.local().identity())
-        .thenApply(oldest -> oldest.filter(it -> it.localStartOffset() < leadersLocalStart))
-        .thenCompose(
-            older ->
-                ObjectStoreException.ifLost(
-                    verifyFrom(
-                            older.map(LeavingReplica::localStartOffset).orElse(leadersLocalStart))
-                        .thenApply(_ -> true),
-                    loss ->
-                        older.isPresent() && verifiedEnd < leadersLocalStart
-                            ? holdMove(older.get(), loss)
-                            : failedStage(loss)));
+  CompletionStage<Void> awaitLeavingReplicas() {
+    return Stages.repeat(
+            remote().shard(),
+            () ->
+                remote()
+                    .host()
+                    .oldestLeavingReplica(remote().shard(), log.local().identity())
+                    .thenCompose(
+                        older ->
+                            older.isEmpty() || !leader.isFollowed().getAsBoolean()
+                                ? completedStage(false)
+                                : mustWaitFor(older.get())))
+        .thenRun(() -> log.task().ifPresent(it -> it.noteHeldMove(null)));
   }
 
-  private CompletionStage<Void> verifyFrom(long offset) {
-    verifiedEnd = Math.max(offset, catalog.startOffset());
-    var scan = new CatalogScan(remote.shard(), log.objects(), catalog.startingAt(verifiedEnd));
+  private CompletionStage<Boolean> mustWaitFor(LeavingReplica older) {
+    long beganNs = remote().nowNs();
+    return log.objects()
+        .latest()
+        .thenApply(log.objects()::required)
+        .thenCompose(
+            it ->
+                verify(
+                    it,
+                    older.localStartOffset(),
+                    older.leadersLocalStart(),
+                    new CompletableFuture<>()))
+        .thenApply(_ -> false)
+        .exceptionallyCompose(
+            recovery(
+                failure -> {
+                  if (!leader.isFollowed().getAsBoolean()) {
+                    return completedStage(false);
+                  }
+                  log.task()
+                      .ifPresent(
+                          it ->
+                              it.noteHeldMove(
+                                  "%s, and broker %d would delete the last copy of offsets %d to %d. Repair the bucket. Or cancel the reassignment, make that broker the leader, and repeat the reassignment"
+                                      .formatted(
+                                          RemoteTask.textOf(failure),
+                                          older.broker(),
+                                          older.localStartOffset(),
+                                          older.leadersLocalStart() - 1)));
+                  long restMs = REST_FACTOR * NANOSECONDS.toMillis(remote().nowNs() - beganNs);
+                  return Stages.after(
+                          remote().shard(), Math.clamp(restMs, MIN_REST_MS, MAX_REST_MS))
+                      .thenApply(_ -> true);
+                }));
+  }
+
+  /**
+   * Verifies the catalog from an offset on. Also fails if copying the leader's log would be faster.
+   */
+  CompletionStage<Void> verifyAtPace(Catalog catalog, long offset) {
+    CompletableFuture<Void> verified = new CompletableFuture<>();
+    requirePace(verified);
+    return verify(catalog, offset, catalog.endOffset(), verified);
+  }
+
+  /** The scan checks each block's checksum. It ends as soon as {@code verified} is complete. */
+  private CompletionStage<Void> verify(
+      Catalog catalog, long from, long to, CompletableFuture<Void> verified) {
+    var scan =
+        new CatalogScan(
+            remote().shard(),
+            log.objects(),
+            catalog.startingAt(Math.max(from, catalog.startOffset())));
+    Function<List<RecordBatch>, CompletionStage<?>> onBlock =
+        batches -> {
+          batches.forEach(it -> remote().verifiedBytes().add(it.sizeBytes()));
+          if (!batches.isEmpty() && batches.getLast().nextOffset() >= to) {
+            verified.complete(null);
+          }
+          if (verified.isDone() || !leader.isFollowed().getAsBoolean()) {
+            throw new LogException.Unavailable("the replica needs no more of the bucket's records");
+          }
+          return Stages.done();
+        };
     Stages.forward(
-        remote.asDownload(() -> verified.isDone() ? Stages.done() : scan.batches(this::onBlock)),
+        remote().asDownload(() -> verified.isDone() ? Stages.done() : scan.batches(onBlock)),
         verified);
-    requirePace();
     return verified;
   }
 
-  /** The scan has checked the block's checksum. */
-  private CompletionStage<?> onBlock(List<RecordBatch> batches) {
-    if (verified.isDone() || !leader.isFollowed().getAsBoolean()) {
-      throw new LogException.Unavailable("the replica no longer needs the bucket's records");
-    }
-    for (RecordBatch batch : batches) {
-      remote.verifiedBytes().add(batch.sizeBytes());
-      verifiedEnd = batch.nextOffset();
-    }
-    return Stages.done();
-  }
-
-  private void requirePace() {
-    long before = remote.verifiedBytes().sum();
+  private void requirePace(CompletableFuture<Void> verified) {
+    long before = remote().verifiedBytes().sum();
     Stages.runAfter(
-        Stages.after(remote.shard(), NANOSECONDS.toMillis(SeedSource.PERIOD_NS)),
+        Stages.after(remote().shard(), NANOSECONDS.toMillis(SeedSource.PERIOD_NS)),
         () -> {
-          if (remote.verifiedBytes().sum() - before < SeedSource.MIN_PERIOD_BYTES) {
+          if (remote().verifiedBytes().sum() - before < SeedSource.MIN_PERIOD_BYTES) {
             verified.completeExceptionally(
                 new ObjectStoreException(
                     ObjectStoreException.Reason.UNAVAILABLE,
                     "the bucket is too slow to verify its objects"));
           } else if (!verified.isDone()) {
-            requirePace();
+            requirePace(verified);
           }
         });
-  }
-
-  private CompletionStage<Boolean> holdMove(LeavingReplica holder, Throwable loss) {
-    String text =
-        "%s, and the reassignment would delete the last copy of offset %d, on broker %d. Put the object back. Or cancel the reassignment, make that broker the leader, and repeat the reassignment"
-            .formatted(RemoteTask.textOf(loss), verifiedEnd, holder.broker());
-    log.task().ifPresent(it -> it.note(new RefusedException(ErrorCode.KAFKA_STORAGE_ERROR, text)));
-    return completedStage(false);
   }
 }

@@ -25,7 +25,6 @@ record SeedSearch(TieredLog log, Leader leader) {
   private static final long BUCKET_TIMEOUT_MS = 15_000;
   private static final long MIN_POLL_MS = 20;
   private static final long MAX_POLL_MS = 1_000;
-  private static final long LOSS_RETRY_MS = 60_000;
 
   /**
    * Implements {@link TieredLog#findSeed}. A leader before 0.6.0 provides no seed itself. A
@@ -39,6 +38,13 @@ record SeedSearch(TieredLog log, Leader leader) {
                         .latest()
                         .thenApply(log.objects()::required)
                         .thenCompose(it -> RemoteSeed.find(log.objects(), it, offset))))
+        // A later seed would skip records that the leader has, and that nobody has read from the
+        // bucket.
+        .thenCompose(
+            seed ->
+                seed.filter(it -> it.offset() > offset).isEmpty()
+                    ? completedStage(seed)
+                    : fromLeader(true).exceptionally(recovery(_ -> seed)))
         .exceptionally(recovery(_ -> Optional.empty()));
   }
 
@@ -46,7 +52,7 @@ record SeedSearch(TieredLog log, Leader leader) {
   private CompletionStage<Optional<Seed>> fromBucketOrLeader(
       CompletableFuture<Optional<Seed>> search) {
     return inTime(search)
-        .exceptionallyCompose(recovery(_ -> fromLeader()))
+        .exceptionallyCompose(recovery(_ -> fromLeader(false)))
         .exceptionallyCompose(
             recovery(
                 _ ->
@@ -55,8 +61,8 @@ record SeedSearch(TieredLog log, Leader leader) {
                         : fromBucketOrLeader(search)));
   }
 
-  private CompletionStage<Optional<Seed>> fromLeader() {
-    return ask(false)
+  private CompletionStage<Optional<Seed>> fromLeader(boolean readsBucket) {
+    return ask(request().readsBucket(readsBucket))
         .thenApply(
             it ->
                 Optional.of(new RemoteSeed(catalogOf(it), it.localStartOffset(), it.producers())));
@@ -64,7 +70,11 @@ record SeedSearch(TieredLog log, Leader leader) {
 
   /** Implements {@link TieredLog#findLastSeed}. */
   CompletionStage<Optional<Seed>> last() {
-    return ask(true).thenCompose(this::verified).exceptionally(recovery(this::copyInstead));
+    return new SeedCheck(log, leader)
+        .awaitLeavingReplicas()
+        .thenCompose(_ -> ask(request().uploadsTail(true)))
+        .thenCompose(this::verified)
+        .exceptionally(recovery(this::copyInstead));
   }
 
   /** The listing comes first, because it finds most faults at once. */
@@ -86,15 +96,9 @@ record SeedSearch(TieredLog log, Leader leader) {
         seed ->
             seed.isEmpty()
                 ? completedStage(seed)
-                : new SeedCheck(log, leader, catalog, response.localStartOffset())
-                    .run()
-                    .thenCompose(maySkip -> maySkip ? completedStage(seed) : lastAfterPause()));
-  }
-
-  private CompletionStage<Optional<Seed>> lastAfterPause() {
-    return Stages.after(log.remote().shard(), LOSS_RETRY_MS)
-        .thenCompose(
-            _ -> leader.isFollowed().getAsBoolean() ? last() : completedStage(Optional.empty()));
+                : new SeedCheck(log, leader)
+                    .verifyAtPace(catalog, response.localStartOffset())
+                    .thenApply(_ -> seed));
   }
 
   private Optional<Seed> copyInstead(Throwable cause) {
@@ -149,14 +153,15 @@ record SeedSearch(TieredLog log, Leader leader) {
     log.task().ifPresent(it -> it.note(failure));
   }
 
+  private ReplicaSeedRequest request() {
+    return new ReplicaSeedRequest()
+        .topicId(log.local().identity().topicId())
+        .partition(log.local().topicPartition().partition())
+        .leaderEpoch(leader.epoch());
+  }
+
   /** Polls the leader while its response is pending. Fails if the leader refuses. */
-  private CompletionStage<ReplicaSeedResponse> ask(boolean uploadsTail) {
-    var request =
-        new ReplicaSeedRequest()
-            .topicId(log.local().identity().topicId())
-            .partition(log.local().topicPartition().partition())
-            .leaderEpoch(leader.epoch())
-            .uploadsTail(uploadsTail);
+  private CompletionStage<ReplicaSeedResponse> ask(ReplicaSeedRequest request) {
     CompletableFuture<ReplicaSeedResponse> result = new CompletableFuture<>();
     long beganNs = log.remote().nowNs();
     Shard shard = log.remote().shard();

@@ -48,16 +48,16 @@ public final class SeedSource {
     if (!log.isTiered() || log.owner().mayHaveLostStart()) {
       return refuse("the leader's log is not tiered, or lacks its first segment");
     }
-    return request.uploadsTail() ? afterTail() : atLocalStart();
+    return request.uploadsTail() ? afterTail() : atLocalStart(request.readsBucket());
   }
 
-  /** For an outage of the object store: the catalog comes from the checkpoint. */
-  private CompletionStage<ReplicaSeedResponse> atLocalStart() {
+  /** Needs no object store: the catalog comes from the checkpoint. */
+  private CompletionStage<ReplicaSeedResponse> atLocalStart(boolean readsBucket) {
     if (!log.isRemote(log.startOffset()) || !log.knowsStart() || log.hasUnlistedRange()) {
       return refuse("the leader has no catalog of its remote records");
     }
     // A follower that alone can't use the bucket must not get in sync: it would lead without it.
-    if (log.task().flatMap(RemoteTask::trouble).isEmpty()) {
+    if (!readsBucket && log.task().flatMap(RemoteTask::trouble).isEmpty()) {
       return refuse("the bucket works for the leader");
     }
     long offset = log.local().logStartOffset();

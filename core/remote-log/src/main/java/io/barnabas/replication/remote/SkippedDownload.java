@@ -19,6 +19,7 @@ import io.barnabas.record.RecordBatch;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,9 @@ import org.slf4j.LoggerFactory;
 final class SkippedDownload {
   private static final Logger LOG = LoggerFactory.getLogger(SkippedDownload.class);
   private static final long BUSY_RETRY_MS = 1_000;
+
+  /** By then, a write shows in the free space. */
+  private static final long MEASURED_MS = 3_000;
 
   private final TieredLog log;
   private final TieringEnd ending;
@@ -71,7 +75,7 @@ final class SkippedDownload {
   }
 
   private List<Extent> skipped(List<Extent> extents) {
-    RemoteTerms.Limits limits = log.terms().localRetention();
+    RemoteTerms.Limits limits = log.retention().localLimits();
     long oldestMs = limits.ms() < 0 ? Long.MIN_VALUE : shard.clock().wallMs() - limits.ms();
     return extents.stream()
         .filter(it -> it.endOffset() > log.startOffset() && it.baseOffset() < localStart)
@@ -81,7 +85,7 @@ final class SkippedDownload {
 
   /** The newest segments that {@code local.retention.bytes} would have left on the disk. */
   private List<Extent> retained(List<Extent> segments) {
-    long limit = log.terms().localRetention().bytes();
+    long limit = log.retention().localLimits().bytes();
     long sizeBytes = log.local().sizeBytes();
     int first = segments.size();
     while (first > 0 && (limit < 0 || sizeBytes < limit)) {
@@ -114,17 +118,25 @@ final class SkippedDownload {
   private CompletionStage<?> download(Catalog part, DownloadedSegments files) {
     requireWanted(localStart);
     long sizeBytes = Extent.sizeOf(part.extents());
-    neededBytes = 2 * sizeBytes;
+    LongAdder all = log.remote().downloadingBytes();
+    neededBytes = 2 * sizeBytes + all.sum();
     requireRoom();
+    neededBytes = 2 * sizeBytes;
+    all.add(sizeBytes);
     LOG.info(
         "Partition {} downloads offsets {} to {} ({} bytes) before tiering ends",
         identity.topicPartition(),
         part.startOffset(),
         localStart - 1,
         sizeBytes);
-    return new CatalogScan(shard, log.objects(), part)
-        .batches(batches -> write(files, batches))
-        .thenCompose(_ -> change(volume -> files.complete(volume, identity)));
+    CompletionStage<?> written =
+        new CatalogScan(shard, log.objects(), part)
+            .batches(batches -> write(files, batches))
+            .thenCompose(_ -> change(volume -> files.complete(volume, identity)));
+    Stages.runAfter(
+        Stages.settled(written).thenCompose(_ -> Stages.after(shard, MEASURED_MS)),
+        () -> all.add(-sizeBytes));
+    return written;
   }
 
   private CompletionStage<?> write(DownloadedSegments files, List<RecordBatch> batches) {
