@@ -16,6 +16,7 @@ import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.broker.quota.AddressQuota;
 import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.request.RequestDispatcher;
+import io.barnabas.broker.request.RequestHook;
 import io.barnabas.broker.security.ClientService;
 import io.barnabas.broker.security.ConsoleAccounts;
 import io.barnabas.broker.security.Entrance;
@@ -23,17 +24,22 @@ import io.barnabas.broker.security.HttpAccess;
 import io.barnabas.broker.security.Network;
 import io.barnabas.broker.storage.LogDirSizes;
 import io.barnabas.broker.storage.OwnNode;
+import io.barnabas.console.figures.MetricsText;
 import io.barnabas.console.figures.ObservedBroker;
+import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.observability.http.ListenerAccess;
 import io.barnabas.plugin.Plugins;
+import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
@@ -154,8 +160,12 @@ public final class Broker {
             .with(network.plugins(), network.plugins().authorizer());
     BrokerParts parts = parts(config, member, access, listeners, coordination);
     AtomicReference<Function<Shard, Transport>> toBrokers = new AtomicReference<>();
+    BrokerMetrics metrics =
+        new BrokerMetrics(
+            config, shards, member, coordination.groups(), coordination.groupCounters());
     ApiTable apis =
         ServedApis.of(parts)
+            .with(List.of(metricsHook(metrics)), member.features())
             .with(
                 member
                     .features()
@@ -163,9 +173,7 @@ public final class Broker {
                         parts.forFeatures(
                             shard -> Objects.requireNonNull(toBrokers.get()).apply(shard))),
                 member.features());
-    BrokerMetrics metrics =
-        new BrokerMetrics(
-            config, shards, member, coordination.groups(), coordination.groupCounters());
+
     toBrokers.set(
         shard ->
             trustedClients(config, member, network, apis, metrics, listeners)
@@ -188,6 +196,24 @@ public final class Broker {
         .thenApply(_ -> views(config, member, network, apis, metrics, listeners, controller))
         .thenApply(views -> new Broker(member, coordination, listeners, controller, metrics, views))
         .exceptionallyCompose(recovery(failure -> closeAfter(failure, listeners)));
+  }
+
+  /** Metrics name all topics, so they need a broker's rights. Reading them blocks. */
+  private static RequestHook<DescribeLogDirsRequest> metricsHook(BrokerMetrics metrics) {
+    return new RequestHook<>(
+        ApiKey.DESCRIBE_LOG_DIRS,
+        (call, next) -> {
+          if (MetricsText.isAskedIn(call.request())
+              && call.rights().coverCluster(Operation.CLUSTER_ACTION)) {
+            call.answer(
+                call.shard()
+                    .disk()
+                    .lane(DiskUse.COMPUTE, 0)
+                    .submit(_ -> MetricsText.response(metrics.figures())));
+          } else {
+            next.handle(call);
+          }
+        });
   }
 
   private static Views views(

@@ -28,6 +28,7 @@ public final class DiskScheduler {
   private final Clock clock;
   private final Executor exclusive;
   private final DeviceModel device;
+  private final CommitTimes commitTimes = new CommitTimes();
   private final AdmissionQueue<Turn> queue = new AdmissionQueue<>();
 
   /** Turns that their shards have yet to start, in the order of their admission. */
@@ -91,6 +92,13 @@ public final class DiskScheduler {
     return result.getFirst();
   }
 
+  /** Returns a copy. */
+  public CommitTimes commitTimes() {
+    List<CommitTimes> result = new ArrayList<>(1);
+    exclusive.execute(() -> result.add(commitTimes.copy()));
+    return result.getFirst();
+  }
+
   public DiskMeter meter(DiskUse use) {
     return new DiskMeter() {
       @Override
@@ -117,7 +125,11 @@ public final class DiskScheduler {
     volume.metered(meter(DiskUse.JOURNAL), work);
     long tookNs = clock.monotonicNs() - startNs;
 
-    update(nowNs -> queue.noteCommit(device.noteCommit(bytes, tookNs, nowNs), nowNs));
+    update(
+        nowNs -> {
+          commitTimes.add(tookNs);
+          queue.noteCommit(device.noteCommit(bytes, tookNs, nowNs), nowNs);
+        });
   }
 
   /** Does work that needs no turn, and that keeps the device busy. Blocking. */

@@ -6,6 +6,7 @@ import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.network.ConnectionException;
 import io.barnabas.console.cluster.QuorumProbe;
 import io.barnabas.console.figures.ClusterHealth;
+import io.barnabas.console.figures.NodeFacts;
 import io.barnabas.console.figures.TaskStatus;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeClusterResponse;
@@ -14,9 +15,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Asks every node for its unexpected failures, and for tasks that keep failing or have stopped. */
+/**
+ * Asks every node for its version, its limit of open files, its unexpected failures, and tasks that
+ * keep failing or have stopped.
+ */
 record BackgroundTasks(Cluster cluster, ClusterFaults faults) {
+  /** A connection is a file. Fewer than these are soon used up by a crowd of clients. */
+  private static final long ENOUGH_FILES = 4_096;
+
   List<Finding> findings() {
     Set<Integer> brokers = cluster.view().nodes().keySet();
     List<Finding> findings = new ArrayList<>();
@@ -52,9 +60,15 @@ record BackgroundTasks(Cluster cluster, ClusterFaults faults) {
         ServerErrorException.check(response.errorCode(), response.errorMessage());
         Optional<TaskStatus> status = TaskStatus.in(response);
         if (status.isPresent()) {
-          return findings(node, status.get());
+          return Stream.concat(
+                  Stream.of(check(node, NodeFacts.in(response))),
+                  findings(node, status.get()).stream())
+              .toList();
         }
-        why = Finding.warning(unchecked + "that needs Barnabas 0.4 or later.");
+        why =
+            Finding.warning(
+                unchecked
+                    + "that needs Barnabas 0.4 or later, and it runs Apache Kafka or an earlier release.");
       } catch (ClientException e) {
         if (e instanceof ConnectionException
             || ServerErrorException.isAmong(e, ErrorCode.NETWORK_EXCEPTION)) {
@@ -64,6 +78,20 @@ record BackgroundTasks(Cluster cluster, ClusterFaults faults) {
       }
     }
     return List.of(why);
+  }
+
+  private static Finding check(int node, Optional<NodeFacts> facts) {
+    if (facts.isEmpty()) {
+      return Finding.good("Node " + node + " runs a release of Barnabas from 0.4.0 to 0.6.0.");
+    }
+    String text =
+        "Node %d runs Barnabas %s, and may open %d files"
+            .formatted(node, facts.get().version(), facts.get().openFiles());
+    return facts.get().openFiles() < ENOUGH_FILES
+        ? Finding.warning(
+            text
+                + ", connections among them. Raise that with ulimit -n, or LimitNOFILE in systemd.")
+        : Finding.good(text + ".");
   }
 
   private static List<Finding> findings(int node, TaskStatus status) {

@@ -1,20 +1,62 @@
 package io.barnabas.cli.doctor;
 
 import io.barnabas.client.Cluster;
+import io.barnabas.client.TopicPartition;
+import io.barnabas.client.admin.OffsetLookup;
+import io.barnabas.client.admin.OffsetSpec;
+import io.barnabas.client.metadata.ClusterView;
+import io.barnabas.client.metadata.TopicView;
 import io.barnabas.console.cluster.HealthReading;
 import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.figures.PartitionFaults;
 import io.barnabas.console.figures.PartitionFaults.Affected;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
-/** Reports a lost quorum, nodes that are down, and offline or under-replicated partitions. */
-record ClusterFaults(HealthReading reading) {
+/**
+ * Reports a lost quorum, nodes that are down, and offline or under-replicated partitions.
+ *
+ * @param unserved the partitions that have a leader which does not serve them, as when it can't
+ *     open their logs
+ */
+record ClusterFaults(HealthReading reading, List<String> unserved) {
+  private static final int EXAMPLES = 5;
+
   /** Longer than an election takes. */
   private static final int TIMEOUT_MS = 8_000;
 
   static ClusterFaults of(Cluster cluster) {
-    return new ClusterFaults(HealthReading.of(cluster, TIMEOUT_MS));
+    HealthReading reading = HealthReading.of(cluster, TIMEOUT_MS);
+    // The second try spares a partition whose leader was just changing.
+    Set<TopicPartition> unserved = unserved(cluster, reading, _ -> true);
+    if (!unserved.isEmpty()) {
+      LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+      unserved = unserved(cluster, reading, unserved::contains);
+    }
+    return new ClusterFaults(reading, unserved.stream().map(TopicPartition::toString).toList());
+  }
+
+  private static Set<TopicPartition> unserved(
+      Cluster cluster, HealthReading reading, Predicate<TopicPartition> isAsked) {
+    ClusterView view = cluster.describeAllTopics();
+    Set<TopicPartition> led = new TreeSet<>();
+    for (TopicView topic : view.allTopics()) {
+      topic.partitions().stream()
+          .filter(
+              it ->
+                  view.nodes().containsKey(it.leaderId())
+                      && !reading.unreachable().contains(it.leaderId()))
+          .map(it -> new TopicPartition(topic.name(), it.index()))
+          .filter(isAsked)
+          .forEach(led::add);
+    }
+    led.removeAll(new OffsetLookup(cluster).findAvailable(view, led, OffsetSpec.LATEST).keySet());
+    return led;
   }
 
   /** Whether the broker is reachable, so that other checks can query it without timing out. */
@@ -81,6 +123,13 @@ record ClusterFaults(HealthReading reading) {
           Finding.fault(
               told("Offline partitions", faults.offline())
                   + " They can be neither written nor read."));
+    }
+    if (!unserved.isEmpty()) {
+      var some = new Affected(unserved.size(), unserved.stream().limit(EXAMPLES).toList());
+      findings.add(
+          Finding.fault(
+              told("Offline partitions that have a leader", some)
+                  + " The leader does not serve them; its log says why."));
     }
     if (faults.underMinIsr().count() > 0) {
       findings.add(

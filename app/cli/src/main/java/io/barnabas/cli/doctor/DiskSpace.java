@@ -43,7 +43,9 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
               directories.stream().map(it -> check(node, it, advice)),
               Stream.concat(
                   knowsTags
-                      ? Stream.concat(slowDirectories(node), disksAtLimit(node))
+                      ? Stream.concat(
+                          slowDirectories(node),
+                          DiskUsage.ask(cluster, node).stream().flatMap(it -> check(node, it)))
                       : Stream.empty(),
                   remote.stream().flatMap(it -> check(node, it))))
           .toList();
@@ -74,8 +76,20 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
                         .formatted(node, it.path())));
   }
 
-  private Stream<Finding> disksAtLimit(int node) {
-    return DiskUsage.ask(cluster, node).stream()
+  private static Stream<Finding> check(int node, DiskUsage usage) {
+    Stream<Finding> syncs =
+        Stream.ofNullable(usage.syncs())
+            .map(
+                it ->
+                    Finding.good(
+                        "Broker %d syncs the journal in %s in %.1f ms (p50) to %.1f ms (p99). Each acknowledgement waits for a sync."
+                            .formatted(
+                                node, usage.path(), it.p50Us() / 1000.0, it.p99Us() / 1000.0)));
+    return Stream.concat(syncs, atLimit(node, usage));
+  }
+
+  private static Stream<Finding> atLimit(int node, DiskUsage usage) {
+    return Stream.of(usage)
         .filter(it -> !it.shortOf().isEmpty())
         .map(
             it ->

@@ -15,9 +15,9 @@ import picocli.CommandLine.Mixin;
     description = {
       "Finds a lost quorum, brokers that are down, and offline or under-replicated partitions.",
       "Says why clients can't connect: goes to each broker's advertised address as a client does.",
-      "Names each node's unexpected failures, and its tasks that keep failing or have stopped.",
+      "Names each node's version, its unexpected failures, and its tasks that keep failing or have stopped.",
       "Warns of topics and settings that can lose acknowledged records, and of open JMX ports.",
-      "Looks at disks, settings, limits and the clock too. Run it where the clients are.",
+      "Looks at disks and their sync times, settings, limits and the clock too. Run it where the clients are.",
       "The exit status is 1 if there is a fault."
     },
     footer = {"", "Example:", "  barnabas doctor --bootstrap-server localhost:9092"})

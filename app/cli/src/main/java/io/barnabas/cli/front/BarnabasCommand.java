@@ -14,6 +14,7 @@ import io.barnabas.cli.metadata.MetadataCommand;
 import io.barnabas.cli.metadata.RestoreCommand;
 import io.barnabas.cli.secure.SecureCommand;
 import io.barnabas.cli.ship.ShipCommand;
+import io.barnabas.cli.trial.TrialCommand;
 import io.barnabas.cli.verify.VerifyCommand;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -50,11 +51,13 @@ public final class BarnabasCommand implements Callable<Integer> {
         .addSubcommand(new PasswordCommand(console))
         .addSubcommand(new PodCommand(console))
         .addSubcommand(new ReplacePodsCommand(console))
+        .addSubcommand(new ReportCommand(console))
         .addSubcommand(new RestoreCommand(console))
         .addSubcommand(new RollbackCommand(console))
         .addSubcommand(new ProvisionCommand(console))
         .addSubcommand(new SecureCommand(console, InstalledImage.find()))
         .addSubcommand(new ShipCommand(console))
+        .addSubcommand(new TrialCommand(console))
         .addSubcommand(new VerifyCommand(console));
   }
 
@@ -66,6 +69,6 @@ public final class BarnabasCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     throw new UsageException(
-        "say what to do: backup, cluster, demo, doctor, dump, import-kafka, metadata, password, restore, rollback, secure, ship or verify");
+        "say what to do: backup, cluster, demo, doctor, dump, import-kafka, metadata, password, report, restore, rollback, secure, ship, trial or verify");
   }
 }

@@ -129,16 +129,23 @@ public final class ConsumerPerformanceCommand implements Callable<Integer> {
   }
 
   /** What was read until some moment. */
-  private record Count(long records, long bytes, long ms) {}
+  private record Count(long records, long bytes, long ms, long joiningMs) {}
 
-  /** Notes when the group has given the first partitions. */
+  /** Adds up the time in which the consumer has waited for its partitions. */
   private static final class Joining implements RebalanceListener {
     private final long startMs = System.currentTimeMillis();
+    private long sinceMs = startMs;
     private long tookMs;
 
     @Override
+    public void onPartitionsRevoked(Set<TopicPartition> partitions) {
+      sinceMs = System.currentTimeMillis();
+    }
+
+    @Override
     public void onPartitionsAssigned(Set<TopicPartition> partitions) {
-      tookMs = tookMs == 0 ? System.currentTimeMillis() - startMs : tookMs;
+      tookMs += sinceMs == 0 ? 0 : System.currentTimeMillis() - sinceMs;
+      sinceMs = 0;
     }
   }
 
@@ -152,6 +159,7 @@ public final class ConsumerPerformanceCommand implements Callable<Integer> {
     Joining joining = new Joining();
     Count end;
     printHeader();
+    console.out().flush();
     try (Cluster cluster = new Cluster(config);
         Consumer<byte[], byte[]> consumer =
             Consumer.open(cluster, properties, Deserializer.bytes(), Deserializer.bytes())) {
@@ -177,7 +185,7 @@ public final class ConsumerPerformanceCommand implements Callable<Integer> {
 
   private Count read(Consumer<byte[], byte[]> consumer, Joining joining) {
     long lastRecordMs = System.currentTimeMillis();
-    Count last = new Count(0, 0, lastRecordMs);
+    Count last = new Count(0, 0, lastRecordMs, 0);
     Count now = last;
     while (now.records() < records && now.ms() - lastRecordMs < timeoutMs) {
       long count = now.records();
@@ -188,9 +196,10 @@ public final class ConsumerPerformanceCommand implements Callable<Integer> {
       }
       long ms = System.currentTimeMillis();
       lastRecordMs = count > now.records() ? ms : lastRecordMs;
-      now = new Count(count, bytes, ms);
+      now = new Count(count, bytes, ms, joining.tookMs);
       if (isDetailed && ms - last.ms() >= reportMs) {
-        console.out().println(detail(joining, last, now));
+        console.out().println(detail(last, now));
+        console.out().flush();
         last = now;
       }
     }
@@ -227,15 +236,16 @@ public final class ConsumerPerformanceCommand implements Callable<Integer> {
     return time(joining.startMs)
         + ", "
         + time(end.ms())
-        + rates(end, new Count(0, 0, joining.startMs), joining.tookMs);
+        + rates(end, new Count(0, 0, joining.startMs, 0));
   }
 
-  private String detail(Joining joining, Count last, Count now) {
-    return time(now.ms()) + ", 0" + rates(now, last, last.records() == 0 ? joining.tookMs : 0);
+  private String detail(Count last, Count now) {
+    return time(now.ms()) + ", 0" + rates(now, last);
   }
 
   /** Totals until now, and what that came to a second since the last time. */
-  private static String rates(Count now, Count last, long joiningMs) {
+  private static String rates(Count now, Count last) {
+    long joiningMs = now.joiningMs() - last.joiningMs();
     double seconds = Math.max(1, now.ms() - last.ms()) / 1000.0;
     long fetchMs = Math.max(1, now.ms() - last.ms() - joiningMs);
     double megabytes = (now.bytes() - last.bytes()) / BYTES_PER_MB;

@@ -11,7 +11,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
 /** Makes the values to send. */
@@ -21,14 +21,12 @@ interface Payloads {
   byte[] next(long number);
 
   /** Random capital letters; new ones for each record. */
-  static Payloads random(int sizeBytes, Random random) {
-    byte[] letters = new byte[Math.max(1, sizeBytes) * 2];
-    for (int i = 0; i < letters.length; i++) {
-      letters[i] = (byte) ('A' + random.nextInt(26));
-    }
-    return number -> {
+  static Payloads random(int sizeBytes, RandomGenerator random) {
+    return _ -> {
       byte[] value = new byte[sizeBytes];
-      System.arraycopy(letters, random.nextInt(sizeBytes + 1), value, 0, sizeBytes);
+      for (int i = 0; i < sizeBytes; i++) {
+        value[i] = (byte) ('A' + random.nextInt(26));
+      }
       return value;
     };
   }
@@ -43,7 +41,7 @@ interface Payloads {
    *
    * @throws UsageException if it can't be read, or has none
    */
-  static Payloads ofFile(Path file, String delimiter, Random random) {
+  static Payloads ofFile(Path file, String delimiter, RandomGenerator random) {
     try {
       List<byte[]> pieces = delimiter.equals("\n") ? lines(file) : split(file, delimiter);
       if (pieces.isEmpty()) {

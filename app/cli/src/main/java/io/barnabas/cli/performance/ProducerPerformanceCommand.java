@@ -19,10 +19,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +33,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "kafka-producer-perf-test.sh",
     sortOptions = false,
-    description = "Sends records, and says how many a second and how long each took.",
+    description =
+        "Sends records, and says how many a second and how long each took. The exit status is 1 if a record failed.",
     footer = {
       "",
       "Example:",
@@ -142,17 +144,21 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     keys.check();
-    Random random = new Random(seed);
+    require(records > 0, "--num-records must be 1 or more");
+    require(
+        warmUp >= 0 && warmUp < records, "--warmup-records must be from 0 to below --num-records");
+    require(reportMs > 0, "--reporting-interval must be 1 or more");
+    require(
+        transactionMs == null || transactionMs > 0, "--transaction-duration-ms must be 1 or more");
+    RandomGenerator random = new SplittableRandom(seed);
     Payloads payloads = payloads(random);
     ClientProperties properties = properties();
-    Latencies all = new Latencies(records, reportMs, "");
-    Latencies steady =
-        new Latencies(Math.max(1, records - warmUp), Long.MAX_VALUE, " steady state");
     try (Cluster cluster = Cluster.of(properties, "perf-producer-client");
         OutageNotice notice = new OutageNotice(cluster, console);
         Producer<byte[], byte[]> producer =
             Producer.open(cluster, properties, Serializer.bytes(), Serializer.bytes())) {
       boolean isTransactional = !properties.text("transactional.id", "").isEmpty();
+      ProducerReport report = new ProducerReport(console, reportMs);
       Pace pace = new Pace(throughput);
       long transactionEndNs = 0;
       for (long number = 0; number < records; number++) {
@@ -161,26 +167,22 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
         }
         notice.cancel();
         pace.await(number);
-        send(
-            producer,
-            keys.next(number, random),
-            payloads.next(number),
-            all,
-            number < warmUp ? null : steady);
+        if (number == warmUp && warmUp > 0) {
+          report.beginSteadyState();
+        }
+        byte[] value = payloads.next(number);
+        send(producer, keys.next(number, random), value, report, number >= warmUp);
       }
       producer.flush();
       if (isTransactional) {
         producer.commitTransaction();
       }
-      console.out().print(all.summary());
-      if (warmUp > 0) {
-        console.out().print(steady.summary());
-      }
+      boolean isComplete = report.printTotals();
       if (printsMetrics) {
         print(producer.metrics(), cluster.config().clientId());
       }
+      return isComplete ? 0 : 1;
     }
-    return 0;
   }
 
   private void print(ProducerMetrics metrics, String clientId) {
@@ -211,8 +213,8 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
       Producer<byte[], byte[]> producer,
       byte @Nullable [] key,
       byte[] value,
-      Latencies all,
-      @Nullable Latencies steady) {
+      ProducerReport report,
+      boolean isSteady) {
     long startNs = System.nanoTime();
     Sent _ =
         producer.send(
@@ -220,21 +222,19 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
             (_, failure) -> {
               if (failure == null) {
                 int ms = (int) TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-                console.out().print(all.add(ms, value.length));
-                if (steady != null) {
-                  console.out().print(steady.add(ms, value.length));
-                }
+                report.onAcknowledged(ms, value.length, isSteady);
               } else {
-                console.err().println(failure.getMessage());
+                report.onFailure(String.valueOf(failure.getMessage()));
               }
             });
   }
 
-  private Payloads payloads(Random random) {
+  private Payloads payloads(RandomGenerator random) {
     require(
         count(recordBytes != null, payloadFile != null, counts) == 1,
         "say what to send with one of --record-size, --payload-file and --payload-monotonic");
     if (recordBytes != null) {
+      require(recordBytes >= 0, "--record-size can't be negative");
       return Payloads.random(recordBytes, random);
     }
     return payloadFile == null

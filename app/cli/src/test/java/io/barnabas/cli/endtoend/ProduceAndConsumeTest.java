@@ -216,4 +216,15 @@ class ProduceAndConsumeTest {
                 .out())
         .contains(", 1234, ");
   }
+
+  @Test
+  void a_performance_run_whose_records_fail_says_so_in_its_exit_status() {
+    broker.run(TopicsCommand::new, "--create --topic tiny --config max.message.bytes=10");
+    ToolRun run =
+        broker.run(
+            ProducerPerformanceCommand::new,
+            "--topic tiny --num-records 3 --record-size 100 --throughput -1");
+    assertThat(run.err()).contains("3 records failed");
+    assertThat(run.exitCode()).isOne();
+  }
 }

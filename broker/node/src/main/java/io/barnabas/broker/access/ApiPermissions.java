@@ -25,6 +25,7 @@ import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 import static io.barnabas.metadata.acl.ResourceType.USER;
 
+import io.barnabas.console.figures.MetricsText;
 import io.barnabas.console.figures.SyncTimes;
 import io.barnabas.console.figures.TaskStatus;
 import io.barnabas.environment.Internal;
@@ -364,7 +365,9 @@ public final class ApiPermissions {
 
   private static boolean describeLogDirs(
       DescribeLogDirsRequest request, AuthorizationPrefetch ask) {
-    return (SyncTimes.areAskedIn(request) && ask.suffices(TO_ACT_AS_BROKER)) || ask.cluster();
+    return ((SyncTimes.areAskedIn(request) || MetricsText.isAskedIn(request))
+            && ask.suffices(TO_ACT_AS_BROKER))
+        || ask.cluster();
   }
 
   private static boolean createTopics(CreateTopicsRequest request, AuthorizationPrefetch ask) {

@@ -6,10 +6,13 @@ import static io.barnabas.broker.access.ApiPermissions.TO_SEE_CLUSTER;
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.console.figures.NodeFacts;
 import io.barnabas.console.figures.TaskStatus;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.acl.Operation;
+import io.barnabas.network.ProcessResources;
+import io.barnabas.observability.BuildInfo;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.RequestChannel;
@@ -53,7 +56,10 @@ public record TaskStatusHandler(
           refusal(
               ErrorCode.CLUSTER_AUTHORIZATION_FAILED, "it needs " + needed + " on the cluster"));
     } else if (asked.getAsInt() == nodeId) {
-      call.answer(TaskStatus.ofThisProcess(risk.get()).response());
+      var facts =
+          new NodeFacts(
+              BuildInfo.CURRENT.versionAndCommit(), ProcessResources.budget(1).descriptors());
+      call.answer(facts.addTo(TaskStatus.ofThisProcess(risk.get()).response()));
     } else {
       passOn(call, asked.getAsInt());
     }

@@ -7,12 +7,15 @@ import io.barnabas.broker.storage.DirectoryState;
 import io.barnabas.broker.storage.LogDirWatch;
 import io.barnabas.broker.storage.SlowDisks;
 import io.barnabas.console.figures.DiskUsage;
+import io.barnabas.environment.CommitTimes;
 import io.barnabas.environment.DiskLoad;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.directory.DiskSpace;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricWriter;
+import io.barnabas.observability.metrics.Samples;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -21,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import org.HdrHistogram.Histogram;
 
 /** The metrics of the log directories, as of their last check. */
 record LogDirMetrics(Shard home, LogDirWatch watch, SlowDisks slowDisks, List<Path> uncleanable)
@@ -77,6 +81,19 @@ record LogDirMetrics(Shard home, LogDirWatch watch, SlowDisks slowDisks, List<Pa
     space(out, states, "UsableBytes", DiskSpace::usableBytes);
     space(out, states, "TotalBytes", DiskSpace::totalBytes);
     load(out, states);
+    states.forEach(it -> syncTimes(out, it.path()));
+  }
+
+  private void syncTimes(MetricWriter out, Path directory) {
+    CommitTimes times = DiskUsage.commitTimesOf(home, directory);
+    Histogram recentUs = new Histogram(2);
+    Arrays.stream(times.sortedUs()).forEach(recentUs::recordValue);
+    out.histogram(
+        LOG_DIRECTORY,
+        "SyncTimeMs",
+        new Samples(times.count(), recentUs, 1_000),
+        LABEL,
+        directory.toString());
   }
 
   private void load(MetricWriter out, Collection<DirectoryState> states) {

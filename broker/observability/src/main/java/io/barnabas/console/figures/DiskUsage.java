@@ -1,6 +1,7 @@
 package io.barnabas.console.figures;
 
 import io.barnabas.client.Cluster;
+import io.barnabas.environment.CommitTimes;
 import io.barnabas.environment.DiskLoad;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
@@ -16,6 +17,7 @@ import java.util.Locale;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What has used a log directory's disk in about the last ten seconds. Directories on one file
@@ -23,15 +25,25 @@ import java.util.stream.Collectors;
  *
  * @param shortOf {@link #THROUGHPUT} or {@link #IOPS} while the disk is at its limit; else empty
  * @param uses those with traffic, the largest first
+ * @param syncs null before the first journal commit, and from releases before 0.7.0
  */
 @Internal
-public record DiskUsage(String path, String shortOf, List<Use> uses) {
+public record DiskUsage(String path, String shortOf, List<Use> uses, @Nullable Syncs syncs) {
   public static final String THROUGHPUT = "throughput";
   public static final String IOPS = "IOPS";
 
   private static final int TAG = 10_002;
   private static final int NAMED_USES = 3;
   private static final Pattern USE = Pattern.compile("([a-z-]+):(\\d{1,15}):(\\d{1,15})");
+
+  private static final Pattern SYNCS = Pattern.compile("syncs=(\\d{1,15})/(\\d{1,15})");
+
+  public DiskUsage(String path, String shortOf, List<Use> uses) {
+    this(path, shortOf, uses, null);
+  }
+
+  /** The times of the latest journal commits. */
+  public record Syncs(long p50Us, long p99Us) {}
 
   /** The traffic of one class of work. */
   public record Use(String name, long bytesPerSecond, long requestsPerSecond) {}
@@ -44,8 +56,22 @@ public record DiskUsage(String path, String shortOf, List<Use> uses) {
   /** May be called from any thread. */
   public static List<DiskUsage> of(Shard shard, List<String> logDirs) {
     return logDirs.stream()
-        .map(it -> of(Path.of(it).toString(), loadOf(shard, Path.of(it))))
+        .map(Path::of)
+        .map(it -> of(it.toString(), loadOf(shard, it)).with(commitTimesOf(shard, it).sortedUs()))
         .toList();
+  }
+
+  /** May be called from any thread. */
+  public static CommitTimes commitTimesOf(Shard shard, Path directory) {
+    return shard.disk().of(directory).scheduler(shard.clock()).commitTimes();
+  }
+
+  private DiskUsage with(long[] sortedUs) {
+    int count = sortedUs.length;
+    return count == 0
+        ? this
+        : new DiskUsage(
+            path, shortOf, uses, new Syncs(sortedUs[count / 2], sortedUs[count * 99 / 100]));
   }
 
   public static DiskUsage of(String path, DiskLoad load) {
@@ -107,10 +133,12 @@ public record DiskUsage(String path, String shortOf, List<Use> uses) {
             List.of(new RawTaggedField(TAG, StandardCharsets.UTF_8.encode(lines))));
   }
 
+  /** Release 0.6.0 skips the sync times. */
   private String line() {
+    String times = syncs == null ? "" : ";syncs=" + syncs.p50Us() + "/" + syncs.p99Us();
     return uses.stream()
         .map(it -> it.name() + ":" + it.bytesPerSecond() + ":" + it.requestsPerSecond())
-        .collect(Collectors.joining(",", shortOf + " ", " " + path));
+        .collect(Collectors.joining(",", shortOf + " ", times + " " + path));
   }
 
   static List<DiskUsage> in(DescribeLogDirsResponse response) {
@@ -119,7 +147,7 @@ public record DiskUsage(String path, String shortOf, List<Use> uses) {
         .flatMap(it -> StandardCharsets.UTF_8.decode(it.bytes().slice()).toString().lines())
         .map(line -> line.split(" ", 3))
         .filter(it -> it.length == 3)
-        .map(it -> new DiskUsage(it[2], it[0], usesIn(it[1])))
+        .map(it -> new DiskUsage(it[2], it[0], usesIn(it[1]), syncsIn(it[1])))
         .toList();
   }
 
@@ -128,5 +156,14 @@ public record DiskUsage(String path, String shortOf, List<Use> uses) {
         .results()
         .map(it -> new Use(it.group(1), Long.parseLong(it.group(2)), Long.parseLong(it.group(3))))
         .toList();
+  }
+
+  private static @Nullable Syncs syncsIn(String text) {
+    return SYNCS
+        .matcher(text)
+        .results()
+        .map(it -> new Syncs(Long.parseLong(it.group(1)), Long.parseLong(it.group(2))))
+        .findFirst()
+        .orElse(null);
   }
 }

@@ -1,18 +1,16 @@
 package io.barnabas.benchmarks.endurance;
 
+import io.barnabas.client.ledger.LedgerValue;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks one topic's records with a few counters per partition. A value holds its sequence number
- * in the partition, its due time, and filler that follows from both. Thread-safe.
+ * Checks one topic's records with a few counters per partition. Each has a {@link LedgerValue}.
+ * Thread-safe.
  */
 final class Ledger {
   static final int PARTITIONS = 3;
@@ -21,7 +19,7 @@ final class Ledger {
   static final String WITHDRAWN = "withdrawn";
 
   private static final int BATCH_RECORDS = 10;
-  private static final int FILLER_BYTES = 250;
+  private static final int VALUE_LENGTH = 512;
   private static final int MAX_RESENT = 1_000;
 
   record Batch(int partition, long dueMs, List<String> values) {}
@@ -62,16 +60,10 @@ final class Ledger {
               partition,
               dueMs,
               LongStream.range(first, first + BATCH_RECORDS)
-                  .mapToObj(it -> value(partition, it, dueMs))
+                  .mapToObj(it -> new LedgerValue(it, dueMs).text(topic, partition, VALUE_LENGTH))
                   .toList());
     }
     return unacknowledged;
-  }
-
-  private String value(int partition, long sequence, long dueMs) {
-    byte[] filler = new byte[FILLER_BYTES];
-    new SplittableRandom(Objects.hash(topic, partition, sequence, dueMs)).nextBytes(filler);
-    return sequence + "_" + dueMs + "_" + HexFormat.of().formatHex(filler);
   }
 
   synchronized void acknowledge() {
@@ -92,12 +84,11 @@ final class Ledger {
     Partition state = partitions.get(partition);
     String at = topic + "-" + partition + " at offset " + offset + ": ";
     require(!value.equals(WITHDRAWN), at + "an aborted, cancelled or refused record was delivered");
-    require(value.matches("\\d{1,18}_\\d{1,18}_.*"), at + "corrupt value");
-    String[] fields = value.split("_", 3);
-    long sequence = Long.parseLong(fields[0]);
-    long dueMs = Long.parseLong(fields[1]);
-    require(value.equals(value(partition, sequence, dueMs)), at + "corrupt value");
-    require(System.currentTimeMillis() >= dueMs, at + "delivered early");
+    LedgerValue parsed =
+        LedgerValue.parse(topic, partition, VALUE_LENGTH, value)
+            .orElseThrow(() -> new AssertionError(at + "corrupt value"));
+    long sequence = parsed.sequence();
+    require(System.currentTimeMillis() >= parsed.dueMs(), at + "delivered early");
     require(offset > state.committedOffset, at + "delivered again after its commit");
     if (offset <= state.readOffset) {
       require(sequence < state.read, at + "the offset held another record before");

@@ -230,6 +230,8 @@ export const zh = {
   'Other work': '其他',
   'In the last ten seconds. Directories on one file system show the same figures.': '最近十秒的数据。同一文件系统上的目录显示相同的数值。',
   'Disk use': '磁盘用途',
+  'Sync time: p50 {p50} ms, p99 {p99} ms': '刷盘耗时：p50 {p50} 毫秒，p99 {p99} 毫秒',
+  'Of the last 1,000 journal commits. Each acknowledgement waits for one.': '统计最近 1,000 次预写日志提交。每次确认都要等待一次提交。',
   'At its IOPS limit': '已达 IOPS 上限',
   'At its throughput limit': '已达吞吐量上限',
   'Log directory {about} is offline.': '日志目录 {about} 已离线。',

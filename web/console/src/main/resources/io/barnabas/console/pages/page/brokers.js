@@ -38,6 +38,7 @@ const Directory = ({ id, directory, usage }) => {
           ? html`<span class="soft small">${t('Size {logs}, {free} free', { logs: bytes(directory.logBytes), free: bytes(directory.usableBytes) })}</span>`
           : html`<span class="tag bad">${t('Offline')}</span>`}</div>
       <span class="bar wide"><i class=${used > 0.9 ? 'bad' : used > 0.8 ? 'warn' : ''} style=${{ width: `${used * 100}%` }}></i></span>
+      ${usage?.syncs && html`<p class="soft small"><${Tip} text=${t('Of the last 1,000 journal commits. Each acknowledgement waits for one.')}>${t('Sync time: p50 {p50} ms, p99 {p99} ms', { p50: ms(usage.syncs.p50Us / 1000), p99: ms(usage.syncs.p99Us / 1000) })}<//></p>`}
       ${usage?.uses.length > 0 && html`<${DiskUses} uses=${usage.uses} />`}
     </div>`;
 };
