@@ -146,6 +146,29 @@ class ContainerPageTest {
   }
 
   @Test
+  void aKilledComposeNodeIsRolledBackToKafka() throws IOException {
+    type(block("one-node.yaml up").replace("docker build -t barnabas .", ""));
+    type(WRITE);
+    type("docker kill barnabas-one-kafka-1-1");
+    assertThat(type(block("barnabas rollback").replace("--rm", "--rm -T")))
+        .contains("Write the journal", "can start");
+
+    type(
+        """
+        settings='node.id=1 process.roles=broker,controller controller.listener.names=C controller.quorum.voters=1@localhost:9093
+          listeners=PLAINTEXT://:9092,C://:9093 advertised.listeners=PLAINTEXT://localhost:9092 listener.security.protocol.map=C:PLAINTEXT,PLAINTEXT:PLAINTEXT'
+        data=$(docker logs barnabas-one-kafka-1-1 2>&1 | sed -n 's/^Data is kept in //p')
+        printf '%%s\\n' $settings "log.dirs=$data" > kafka.properties
+        docker run -d --name kafka -p 9092:9092 --user barnabas --volumes-from barnabas-one-kafka-1-1 \\
+          -v '%s/proof/conformance/target/kafka-servers:/jars:ro' -v "$PWD/kafka.properties:/kafka.properties:ro" \\
+          --entrypoint /opt/barnabas/runtime/bin/java barnabas -cp '/jars/4.4/*:/jars/logging/*' kafka.Kafka /kafka.properties
+        """
+            .formatted(Docker.CHECKOUT));
+    docker.awaitLog("kafka", STARTED);
+    assertThat(type(READ)).isEqualTo("hello\n");
+  }
+
+  @Test
   void threeComposeNodesAreUpgradedAndSecuredAndSurviveOne() throws IOException {
     String compose = "docker compose -f examples/compose/three-nodes.yaml ";
     type("docker tag previous barnabas; cd /data/previous; " + compose + "up --wait");
