@@ -65,7 +65,7 @@ public final class OffsetFreshness {
     if (isRunning.getAsBoolean()) {
       cluster
           .replicas(InternalTopics.OFFSETS, cluster.partitionOf(InternalTopics.OFFSETS, group))
-          .forEach(port -> byPort.computeIfAbsent(port, _ -> new Broker(port, group)));
+          .forEach(port -> byPort.computeIfAbsent(port, _ -> new Broker(cluster, port, group)));
       byPort.values().forEach(Broker::ask);
     }
     world.schedule(
@@ -75,12 +75,14 @@ public final class OffsetFreshness {
   }
 
   private final class Broker {
+    private final Routes cluster;
     private final int port;
     private final String group;
     private final WireClient client;
     private int inFlight;
 
-    Broker(int port, String group) {
+    Broker(Routes cluster, int port, String group) {
+      this.cluster = cluster;
       this.port = port;
       this.group = group;
       client = new WireClient(world, watch, port);
@@ -113,6 +115,11 @@ public final class OffsetFreshness {
       }
     }
 
+    private boolean hasStoppedSuccessor() {
+      return cluster.hasStoppedSuccessor(
+          port, InternalTopics.OFFSETS, cluster.partitionOf(InternalTopics.OFFSETS, group));
+    }
+
     private void requireAtLeast(Map<String, Long> least, OffsetFetchResponseGroup response) {
       Map<String, Long> found = new HashMap<>();
       for (var topic : response.topics()) {
@@ -127,7 +134,7 @@ public final class OffsetFreshness {
       least.forEach(
           (name, committed) -> {
             long offset = found.getOrDefault(name, NO_OFFSET);
-            if (offset < committed) {
+            if (offset < committed && !hasStoppedSuccessor()) {
               throw new Violation(
                   "Stale offset: %s has committed %d of %s, but the broker at port %d returns %d"
                       .formatted(group, committed, name, port, offset));

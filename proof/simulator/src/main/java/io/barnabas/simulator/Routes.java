@@ -15,6 +15,14 @@ public interface Routes {
   /** Returns the partition of the internal topic that stores this group or transactional id. */
   int partitionOf(String topic, String key);
 
+  /**
+   * Whether the broker at the port was replaced as leader and can't find out, because all other
+   * in-sync replicas have gone down since.
+   */
+  default boolean hasStoppedSuccessor(int port, String topic, int partition) {
+    return false;
+  }
+
   default int coordinator(String topic, String key) {
     return leader(topic, partitionOf(topic, key));
   }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedWorld {
   private final PriorityQueue<Event> events = new PriorityQueue<>();
   private final Trace trace = new Trace();
+  private final long seed;
   private final SeededRandomness randomness;
   private final Delays delays;
   private final SimulatedNetwork network;
@@ -32,6 +33,7 @@ public final class SimulatedWorld {
   }
 
   public SimulatedWorld(long seed, Delays delays) {
+    this.seed = seed;
     randomness = new SeededRandomness(seed);
     this.delays = delays;
     network = new SimulatedNetwork(this);
@@ -178,5 +180,9 @@ public final class SimulatedWorld {
 
   ResourceBudget budget() {
     return budget;
+  }
+
+  public long seed() {
+    return seed;
   }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.simulated.FaultPlan;
+import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedLink;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.image.PartitionImage;
@@ -81,7 +82,7 @@ final class HiccupScenario {
     List<ClusterNode> victims = hiccup.victims().in(cluster, quorum.activeController());
     List<ClusterNode> peers = hiccup.peers().in(cluster, quorum.activeController());
     LOG.info("{} begins for {}", hiccup, victims);
-    victims.forEach(it -> begin(hiccup, it, peers));
+    victims.forEach(it -> begin(hiccup, it, victims.indexOf(it), peers));
     pass(hiccup.durationMs() * MS);
     LOG.info("The hiccup ends");
     for (ClusterNode node : victims) {
@@ -101,7 +102,7 @@ final class HiccupScenario {
         ms * MS);
   }
 
-  private void begin(Hiccup hiccup, ClusterNode node, List<ClusterNode> peers) {
+  private void begin(Hiccup hiccup, ClusterNode node, int rank, List<ClusterNode> peers) {
     switch (hiccup.kind()) {
       case FORGOTTEN_CONNECTIONS -> links(node, peers).forEach(SimulatedLink::forgetConnections);
       case NOTHING_LEAVES -> others(node, peers).forEach(it -> link(node, it).cut());
@@ -112,7 +113,11 @@ final class HiccupScenario {
         links(node, peers).forEach(SimulatedLink::cut);
       }
       case PAUSE -> node.pause(hiccup.durationMs() * MS);
-      case STARVATION -> starve(node, world.nowNs() + hiccup.durationMs() * MS);
+      case STARVATION ->
+          starve(
+              node,
+              new SeededRandomness(world.seed() + rank),
+              world.nowNs() + hiccup.durationMs() * MS);
       case DISK_STALL -> node.volume().setHung(true);
       case READ_ONLY_DISK ->
           node.setFlaws(
@@ -120,14 +125,13 @@ final class HiccupScenario {
     }
   }
 
-  private void starve(ClusterNode node, long untilNs) {
-    long pauseNs = Math.min(world.randomness().nextLong(MAX_STARVED_NS), untilNs - world.nowNs());
+  /** The pauses have their own randomness, so that both runs of a seed get the same ones. */
+  private void starve(ClusterNode node, SeededRandomness chance, long untilNs) {
+    long pauseNs = Math.min(chance.nextLong(MAX_STARVED_NS), untilNs - world.nowNs());
     if (pauseNs > 0) {
       node.pause(pauseNs);
       world.schedule(
-          pauseNs + world.randomness().nextLong(100 * MS),
-          "starvation",
-          () -> starve(node, untilNs));
+          pauseNs + chance.nextLong(100 * MS), "starvation", () -> starve(node, chance, untilNs));
     }
   }
 

@@ -52,7 +52,9 @@ public final class HiccupSimulation implements Simulation {
     Result kafkas = run(seed, shape, hiccup, KAFKAS_TIMEOUTS);
     String story = "%s in %s".formatted(hiccup, shape);
     // With more brokers than replicas, the hiccup may touch other partitions in the second run.
-    for (int rank = 0; rank < (shape.brokers() == 3 ? 3 : 1); rank++) {
+    // Between the pauses of starved nodes, chance decides which partition's write gets through.
+    boolean comparesEach = shape.brokers() == 3 && hiccup.kind() != Hiccup.Kind.STARVATION;
+    for (int rank = 0; rank < (comparesEach ? 3 : 1); rank++) {
       requireNoWorse(story, ours.effect().waitsMs().get(rank), kafkas.effect().waitsMs().get(rank));
     }
     requireNoWorse(

@@ -27,9 +27,6 @@ final class LeaderWitness {
   static final int ANY_EPOCH = -1;
   private static final long LATEST = -1;
 
-  /** How old a leader's finding may be that a follower is down. */
-  private static final long PROBE_NS = 2_500_000_000L;
-
   private final ClusterClients clients;
   private final SimulatedPartition partition;
   private final ClusterClients.Connections connections;
@@ -69,8 +66,7 @@ final class LeaderWitness {
           if (end.errorCode() == ErrorCode.NONE.code()) {
             onLeading(broker, epoch);
             if (known
-                .filter(this::hasSuccessorGoneDown)
-                .filter(this::wereAllFollowersDown)
+                .filter(new StoppedSuccessors(partition.cluster(), this::stateIn)::mislead)
                 .isEmpty()) {
               requireFresh(broker, end.offset(), promisedEnd);
             }
@@ -112,44 +108,6 @@ final class LeaderWitness {
       throw new Violation(
           "Brokers %d and %d both lead %s in epoch %d".formatted(other, broker, partition, epoch));
     }
-  }
-
-  /**
-   * The known limit: a leader without a controller takes a replica that is down for one that never
-   * led.
-   */
-  private boolean hasSuccessorGoneDown(PartitionImage known) {
-    return partition.cluster().nodes().stream()
-        .anyMatch(
-            node ->
-                node.imageAtEnd()
-                    .map(this::stateIn)
-                    .filter(
-                        it ->
-                            (ledLast(node.id(), it) || handedOn(node.id(), known, it))
-                                && it.leaderEpoch() > known.leaderEpoch())
-                    .isPresent());
-  }
-
-  /** Only a successor can have added the later leader to the ISR. */
-  private static boolean handedOn(int broker, PartitionImage known, PartitionImage later) {
-    return broker != known.leader()
-        && known.isr().contains(broker)
-        && later.leader() != PartitionImage.NO_LEADER
-        && !known.isr().contains(later.leader());
-  }
-
-  /** A controlled shutdown of the last in-sync replica leaves no leader. */
-  private static boolean ledLast(int broker, PartitionImage state) {
-    return state.leader() == broker
-        || (state.leader() == PartitionImage.NO_LEADER
-            && state.replicaSet().eligibleLeaders().contains(broker));
-  }
-
-  private boolean wereAllFollowersDown(PartitionImage known) {
-    return known.isr().stream()
-        .filter(it -> it != known.leader())
-        .allMatch(it -> partition.cluster().broker(it).wasDownWithin(PROBE_NS));
   }
 
   private @Nullable PartitionImage stateIn(ClusterImage image) {

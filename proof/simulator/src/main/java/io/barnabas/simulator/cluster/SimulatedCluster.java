@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -240,6 +241,21 @@ final class SimulatedCluster implements Routes {
     return topic(topic).partitions().get(partition).replicas().stream()
         .map(shape::brokerPort)
         .toList();
+  }
+
+  @Override
+  public boolean hasStoppedSuccessor(int port, String topic, int partition) {
+    var successors =
+        new StoppedSuccessors(
+            this,
+            image ->
+                Optional.ofNullable(image.topics().find(topic))
+                    .map(it -> it.partition(partition))
+                    .orElse(null));
+    return brokers().stream()
+        .filter(it -> shape.brokerPort(it.id()) == port)
+        .flatMap(it -> it.image().map(successors.stateIn()).stream())
+        .anyMatch(successors::mislead);
   }
 
   @Override
