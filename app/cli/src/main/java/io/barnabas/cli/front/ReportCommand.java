@@ -10,7 +10,7 @@ import io.barnabas.cli.doctor.DoctorCommand;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
-import io.barnabas.console.figures.MetricsText;
+import io.barnabas.console.metrics.MetricsText;
 import io.barnabas.observability.BuildInfo;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

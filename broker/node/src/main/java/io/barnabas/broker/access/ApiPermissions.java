@@ -25,9 +25,9 @@ import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 import static io.barnabas.metadata.acl.ResourceType.USER;
 
-import io.barnabas.console.figures.MetricsText;
 import io.barnabas.console.figures.SyncTimes;
 import io.barnabas.console.figures.TaskStatus;
+import io.barnabas.console.metrics.MetricsText;
 import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;

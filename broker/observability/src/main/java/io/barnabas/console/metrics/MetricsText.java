@@ -1,9 +1,9 @@
-package io.barnabas.console.figures;
+package io.barnabas.console.metrics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.client.Cluster;
-import io.barnabas.console.metrics.PrometheusText;
+import io.barnabas.console.figures.BrokerFigures;
 import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
