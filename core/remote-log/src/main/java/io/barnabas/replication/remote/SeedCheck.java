@@ -123,7 +123,7 @@ record SeedCheck(TieredLog log, Leader leader) {
   private void requirePace(CompletableFuture<Void> verified) {
     long before = remote().verifiedBytes().sum();
     Stages.runAfter(
-        Stages.after(remote().shard(), NANOSECONDS.toMillis(SeedSource.PERIOD_NS)),
+        Stages.after(remote().shard(), SeedSource.PERIOD_NS / 1_000_000),
         () -> {
           if (remote().verifiedBytes().sum() - before < SeedSource.MIN_PERIOD_BYTES) {
             verified.completeExceptionally(
