@@ -28,7 +28,9 @@ final class Redaction {
 
   private final Set<String> secrets =
       new TreeSet<>(
-          Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+          Comparator.comparingInt(String::length)
+              .reversed()
+              .thenComparing(Comparator.naturalOrder()));
 
   /** Returns the value to show. That of an unknown setting may be a plugin's secret. */
   String setting(String name, String value) {

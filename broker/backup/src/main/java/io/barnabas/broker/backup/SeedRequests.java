@@ -16,7 +16,6 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -98,8 +97,9 @@ public record SeedRequests(
                 id ->
                     id != self
                         && id != partition.leader()
-                        && now.brokers().get(id) instanceof BrokerRegistration it
-                        && !it.isFenced())
+                        && Optional.ofNullable(now.brokers().get(id))
+                            .filter(it -> !it.isFenced())
+                            .isPresent())
             .toList();
     var request =
         new ReplicaSeedRequest().topicId(log.topicId()).partition(number).checksTiering(true);
