@@ -46,6 +46,16 @@ class ManualTest {
 
       type(terminal, commands("docs/operations/production.md"));
 
+      List<String> trial =
+          commands("docs/evaluate.md").stream()
+              .map(it -> it.replace("--duration 60", "--duration 3"))
+              .toList();
+      assertThat(trial)
+          .hasSize(2)
+          .allSatisfy(it -> assertThat(terminal.output(it)).containsPattern("Lost:? +0"));
+      type(terminal, commands("docs/operations/report-a-bug.md"));
+      assertThat(terminal.home().resolve("barnabas-report.zip")).isNotEmptyFile();
+
       type(terminal, withoutSystemd("## Copy the files"));
       assertThat(terminal.home().resolve("metadata.json")).content().contains("greetings");
       terminal.output(
