@@ -3,6 +3,7 @@ package io.barnabas.cli.front;
 import io.barnabas.broker.takeover.TakeoverPlan;
 import io.barnabas.environment.text.ShellWord;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.takeover.Finding;
 import io.barnabas.registry.store.MigrationCheck;
 import java.io.PrintStream;
@@ -17,7 +18,7 @@ record PlanReport(PrintStream out) {
         "Cluster %s, node %d, metadata.version %s, %s.%n",
         plan.image().clusterId(),
         plan.owner().nodeId(),
-        plan.metadataVersion(),
+        MetadataVersion.nameOf(plan.metadataVersion()),
         plan.wasClosedInOrder()
             ? "shut down cleanly"
             : "not shut down cleanly: its logs will be recovered from their recovery points");

@@ -26,6 +26,10 @@ final class Redaction {
   private static final Pattern IN_URL =
       Pattern.compile("(?<=://)[^/\\s@]+(?=@)|(?<=[?&;][\\w.-]{1,40}=)[^&;\\s]+");
 
+  /** The JVM prints the options of its environment, which often hold a keystore's password. */
+  private static final Pattern IN_LOG =
+      Pattern.compile("(?i)(?<=Picked up \\w{1,20}OPTIONS: ).+|(?<=password=|secret=)[^\\s,;]+");
+
   private final Set<String> secrets =
       new TreeSet<>(
           Comparator.comparingInt(String::length)
@@ -53,7 +57,7 @@ final class Redaction {
     return HIDDEN;
   }
 
-  /** Hides the known secrets, and the credentials and query values of URLs. */
+  /** Hides the known secrets, what looks like one, and the credentials and query values of URLs. */
   String text(String text) {
     String clean = text;
     for (String secret : secrets) {
@@ -62,6 +66,7 @@ final class Redaction {
     return clean
         .lines()
         .map(it -> it.contains("://") ? IN_URL.matcher(it).replaceAll(HIDDEN) : it)
+        .map(it -> IN_LOG.matcher(it).replaceAll(HIDDEN))
         .collect(Collectors.joining("\n", "", "\n"));
   }
 }

@@ -35,13 +35,17 @@ import picocli.CommandLine.Option;
     name = "report",
     sortOptions = false,
     description = {
-      "Write what a maintainer needs for a bug report into one zip file: versions, settings, the output of doctor, metrics, threads and logs. It has no passwords, keys or records, but it does name hosts, topics and users.",
+      "Write what a maintainer needs for a bug report into one zip file: versions, settings, the output of doctor, metrics, threads and logs. It hides passwords and reads no keys or records, but it does name hosts, topics and users.",
       "",
       "Run it on the broker's machine, as its user or as root. It collects what it can if the broker is down, and prints what is missing."
     },
     footer = {"", "Example:", "  barnabas report --bootstrap-server localhost:9092"})
 final class ReportCommand implements Callable<Integer> {
   private final Console console;
+
+  /** Where each part comes from, so that the wrong node's files are noticed. */
+  private final List<String> sources = new ArrayList<>();
+
   private final Path home = Path.of(System.getProperty("barnabas.home", "."));
 
   @Option(
@@ -92,23 +96,27 @@ final class ReportCommand implements Callable<Integer> {
     ReportParts parts = new ReportParts();
     parts.add("versions.txt", versions());
     parts.attempt("Threads", () -> addProcess(parts));
-    parts.attempt(
-        "Settings file",
-        () ->
-            parts.addSettings(config != null ? config : home.resolve("config/server.properties")));
-    parts.attempt(
-        "Logs",
-        () ->
-            parts.addLogs(
-                logs != null
-                    ? logs
-                    : Optional.ofNullable(System.getenv("LOG_DIR"))
-                        .map(Path::of)
-                        .orElse(home.resolve("logs"))));
+    if (config == null) {
+      sources.add(
+          "No running broker names its settings file. If it is not this one, pass --config:");
+    }
+    Path settingsFile = config != null ? config : home.resolve("config/server.properties");
+    Path logsPath =
+        logs != null
+            ? logs
+            : Optional.ofNullable(System.getenv("LOG_DIR"))
+                .map(Path::of)
+                .orElse(home.resolve("logs"));
+    sources.addAll(
+        List.of("Settings file: " + settingsFile, "Logs: " + logsPath, "Cluster: " + servers));
+    parts.add("sources.txt", String.join("\n", sources));
+    parts.attempt("Settings file", () -> parts.addSettings(settingsFile));
+    parts.attempt("Logs", () -> parts.addLogs(logsPath));
     parts.attempt("The cluster's state", () -> addCluster(parts));
     Map<String, String> files = parts.files();
     write(files);
     console.out().println("Wrote " + output + " with " + String.join(", ", files.keySet()) + ".");
+    console.out().print(files.get("sources.txt"));
     parts.missing().forEach(it -> console.out().println("Missing. " + it));
     console.out().println("It names hosts, topics and users. Look through it before you share it.");
     return 0;
@@ -130,7 +138,9 @@ final class ReportCommand implements Callable<Integer> {
   /** Leaves out the system properties and the command line, which may hold passwords. */
   private void addProcess(ReportParts parts) throws IOException, InterruptedException {
     long process = BrokerJvm.find(pid);
-    Path folder = Path.of("/proc", "" + process, "cwd");
+    sources.add("Process: " + process);
+    Path cwd = Path.of("/proc", "" + process, "cwd");
+    Path folder = Files.exists(cwd) ? cwd.toRealPath() : cwd;
     for (String argument : BrokerJvm.argumentsOf(process)) {
       if (logs == null && argument.matches("-Dbarnabas\\.logs\\.dir=.+")) {
         logs = folder.resolve(argument.substring(argument.indexOf('=') + 1));

@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
     description = {
       "Prepare a stopped node's directories, so that Apache Kafka starts on them with all topics, records and settings. Run it on each node, as the user who owns the data.",
       "",
-      "It works after a crash too, and is safe to interrupt and to repeat. It prints what Kafka can't serve, and changes nothing if Kafka would lose records or grant more access."
+      "It works after a crash too, and is safe to interrupt and to repeat. It prints what Kafka can't serve. It refuses, and changes nothing, if Kafka would lose records or grant more access."
     },
     footer = {
       "",
@@ -107,7 +107,7 @@ final class RollbackCommand implements Callable<Integer> {
             () ->
                 new UsageException(
                     "--release-version takes a Kafka release from 3.7 to %s, not '%s'"
-                        .formatted(MetadataVersion.NEWEST, release)));
+                        .formatted(releaseOf(MetadataVersion.NEWEST.toString()), release)));
   }
 
   /** Returns whether the rollback is possible. */
@@ -161,8 +161,7 @@ final class RollbackCommand implements Callable<Integer> {
         .ifPresent(
             it ->
                 needs.add(
-                    "Release %s or later, for metadata.version %s"
-                        .formatted(it.replaceFirst("-.*", ""), it)));
+                    "Release %s or later, for metadata.version %s".formatted(releaseOf(it), it)));
     if (config.cluster().isAlone()) {
       int id = plan.owner().nodeId();
       needs.add(
@@ -170,5 +169,9 @@ final class RollbackCommand implements Callable<Integer> {
               .formatted(id, id));
     }
     return needs;
+  }
+
+  private static String releaseOf(String metadataVersion) {
+    return metadataVersion.replaceFirst("-.*", "");
   }
 }

@@ -13,6 +13,9 @@ import io.barnabas.client.consume.Consumer;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.consume.StartPosition;
 import io.barnabas.client.ledger.LedgerValue;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.MetadataRequest;
+import io.barnabas.protocol.message.MetadataResponse;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.BitSet;
@@ -65,6 +68,12 @@ final class TrialCheck {
     try (Cluster cluster = Cluster.of(settings, "barnabas-trial-check");
         Consumer<String, String> consumer =
             Consumer.open(cluster, settings, Deserializer.string(), Deserializer.string())) {
+      if (lacksTopic(cluster)) {
+        out.println(
+            "The cluster has no topic %s. All its records are lost, unless this is another cluster."
+                .formatted(ledger.topic));
+        return false;
+      }
       Map<TopicPartition, StartPosition> starts = fromStart(ledger);
       cluster.topic(ledger.topic);
       OffsetLookup offsets = new OffsetLookup(cluster);
@@ -84,6 +93,15 @@ final class TrialCheck {
             + print("Repeated", it -> it.repeated)
             + print("Out of order", it -> it.reordered)
         == 0;
+  }
+
+  private boolean lacksTopic(Cluster cluster) {
+    var request =
+        new MetadataRequest()
+            .allowAutoTopicCreation(false)
+            .topics(List.of(new MetadataRequest.MetadataRequestTopic().name(ledger.topic)));
+    return cluster.askAny(request, MetadataResponse.class).topics().stream()
+        .anyMatch(it -> it.errorCode() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());
   }
 
   private void read(Consumer<String, String> consumer, Map<TopicPartition, Long> ends) {

@@ -167,6 +167,9 @@ public final class TrialCommand implements Callable<Integer> {
         !settings.text("transactional.id", "").isEmpty(),
         "the trial writes without transactions: remove transactional.id");
     refuse(
+        settings.text("acks", "all").equals("0"),
+        "with acks=0, the cluster acknowledges nothing that could be checked: use acks=1 or acks=all");
+    refuse(
         Files.exists(file),
         file + " exists. Give --check to check that trial, or --ledger for a new file");
     TrialLedger ledger = new TrialLedger(topic, partitions, recordBytes);
@@ -229,11 +232,15 @@ public final class TrialCommand implements Callable<Integer> {
         }
       }
       load.stopWriting();
+      progress.stopClock();
       Pace drain = new Pace(100);
       for (int tick = 1;
           tick <= 100 * DRAIN_SECONDS && (load.isWriting() || progress.isWaiting());
           tick++) {
         drain.await(tick);
+        if (tick == 100) {
+          print("Waiting up to " + DRAIN_SECONDS + " s for the last acknowledgements.");
+        }
       }
       print("");
       progress.summary(recordBytes).forEach(this::print);
@@ -256,9 +263,11 @@ public final class TrialCommand implements Callable<Integer> {
                   + " acknowledged records are there, once each and in order."
               : "FAILED");
       print(
-          "The topic stays until you delete it: kafka-topics.sh --delete --topic " + ledger.topic);
+          "The topic stays until you delete it: kafka-topics.sh --bootstrap-server %s --delete --topic %s"
+              .formatted(servers, ledger.topic));
       return isIntact ? 0 : FAULTY;
     } catch (ClientException e) {
+
       console
           .err()
           .println(

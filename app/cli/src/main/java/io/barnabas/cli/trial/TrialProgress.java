@@ -24,6 +24,8 @@ final class TrialProgress {
 
   private long longestPauseMs;
   private long longestPauseAtMs;
+  private long writtenMs;
+  private long lastAcknowledgedMs;
   private long read;
   private long failed;
   private long failedBefore;
@@ -45,6 +47,7 @@ final class TrialProgress {
   synchronized void onAcknowledged(int partition, int latencyMs, int sizeBytes) {
     all.add(latencyMs, sizeBytes);
     window.add(latencyMs, sizeBytes);
+    lastAcknowledgedMs = all.elapsedMs();
     notePause(partition);
     pausedSinceMs[partition] = --waiting[partition] > 0 ? all.elapsedMs() : -1;
   }
@@ -88,10 +91,15 @@ final class TrialProgress {
     return line;
   }
 
+  /** A wait after this counts towards the rate only if an acknowledgement ends it. */
+  synchronized void stopClock() {
+    writtenMs = all.elapsedMs();
+  }
+
   /** Call when writing has ended, but before the waiting records are given up. */
   synchronized List<String> summary(int recordBytes) {
     IntStream.range(0, waiting.length).forEach(this::notePause);
-    double seconds = all.elapsedMs() / 1000.0;
+    double seconds = Math.max(writtenMs, lastAcknowledgedMs) / 1000.0;
     return List.of(
         "Acknowledged:      %d records in %.1f s: %.0f records/s, %.2f MB/s"
             .formatted(

@@ -62,7 +62,12 @@ class ReportTest {
         """);
     Path logs = Files.createDirectory(folder.resolve("logs"));
     Files.writeString(
-        logs.resolve("server.log"), "WARN A plugin has printed hunter2-a and hunter2-c\n");
+        logs.resolve("server.log"),
+        """
+        Picked up JAVA_TOOL_OPTIONS: -Xmx1g -Dplugin.phrase=hunter2-h
+        WARN A plugin has printed hunter2-a and hunter2-c
+        INFO It runs with -Djavax.net.ssl.keyStorePassword=hunter2-i
+        """);
     Files.writeString(logs.resolve("00000000000000000000.log"), "hunter2-record");
   }
 
@@ -90,9 +95,11 @@ class ReportTest {
   @Test
   void theReportOfABrokerThatIsDownSaysWhatIsMissing() throws IOException {
     ToolRun run = run("127.0.0.1:1");
-    assertThat(run.out()).contains("Missing. Threads", "Missing. The cluster's state");
+    assertThat(run.out())
+        .contains("Missing. Threads", "Missing. The cluster's state", "Settings file: " + folder);
     assertThat(report(run))
-        .containsOnlyKeys("versions.txt", "server.properties", "logs/server.log", "missing.txt");
+        .containsOnlyKeys(
+            "versions.txt", "sources.txt", "server.properties", "logs/server.log", "missing.txt");
   }
 
   @Test

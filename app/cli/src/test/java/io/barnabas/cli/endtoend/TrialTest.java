@@ -57,6 +57,12 @@ class TrialTest {
               "Out of order: 1 records partition 0, sequence numbers 2",
               "FAILED");
       assertThat(faulty.exitCode()).isEqualTo(2);
+
+      broker.run(TopicsCommand::new, "--delete --topic u");
+      ToolRun gone = trial(broker, "--check " + ledger);
+      assertThat(gone.out()).contains("The cluster has no topic u", "FAILED");
+      assertThat(gone.exitCode()).isEqualTo(2);
+      assertThat(trial(broker, "--command-property acks=0").err()).contains("acknowledges nothing");
     }
   }
 

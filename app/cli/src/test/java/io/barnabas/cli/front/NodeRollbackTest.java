@@ -13,6 +13,7 @@ import io.barnabas.cli.storage.ServerConfigFile;
 import io.barnabas.cli.topics.TopicsCommand;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.real.NioVolume;
+import io.barnabas.log.LocalTier;
 import io.barnabas.log.directory.KafkaBarrier;
 import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -50,6 +51,13 @@ class NodeRollbackTest {
   @TempDir private Path folder;
   private Path data;
   private Path file;
+  private final Map<String, String> settings =
+      new TreeMap<>(
+          Map.of(
+              "authorizer.class.name",
+              "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+              "super.users",
+              "User:ANONYMOUS"));
 
   @BeforeEach
   void writeSettings() throws IOException {
@@ -58,14 +66,7 @@ class NodeRollbackTest {
   }
 
   private void live(Consumer<TestBroker> more) {
-    try (TestBroker broker =
-        TestBroker.start(
-            data,
-            Map.of(
-                "authorizer.class.name",
-                "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-                "super.users",
-                "User:ANONYMOUS"))) {
+    try (TestBroker broker = TestBroker.start(data, settings)) {
       assertThat(broker.run(TopicsCommand::new, "--create --topic orders").err()).isEmpty();
       assertThat(
               broker
@@ -148,6 +149,36 @@ class NodeRollbackTest {
                 "--add --topic orders --deny-principal %s --deny-host %s"
                     .formatted(principal, host)));
     assertRefused("DENY ACLs for " + principal + " from " + host, "--release-version", "4.3");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--add-config retention.ms=1000000, User:bob, false",
+    "--add-config retention.ms=1000000, Group:interns, true",
+    "--add-config remote.storage.enable=true, User:bob, true"
+  })
+  void aCleanShutdownLetsKafkaInOnlyIfTheRollbackWould(
+      String change, String denied, boolean keepsKafkaOut) throws IOException {
+    settings.put(
+        "remote.storage.url", Files.createDirectory(folder.resolve("bucket")).toUri().toString());
+    live(
+        it -> {
+          assertThat(it.run(ConfigsCommand::new, "--alter --topic orders " + change).err())
+              .isEmpty();
+          it.run(AclsCommand::new, "--add --topic orders --deny-principal " + denied);
+        });
+    assertThat(data.resolve(".kafka_cleanshutdown")).exists();
+    assertThat(Files.exists(data.resolve(KafkaBarrier.NAME))).isEqualTo(keepsKafkaOut);
+    assertThat(rollBack("--dry-run").exitCode()).isEqualTo(keepsKafkaOut ? 1 : 0);
+  }
+
+  @Test
+  void aCleanShutdownKeepsKafkaOutUntilTieringHasEnded() throws IOException {
+    live(_ -> {});
+    try (TestBroker _ = TestBroker.start(data, settings)) {
+      Files.createFile(data.resolve("orders-0").resolve(LocalTier.CHECKPOINT_FILE));
+    }
+    assertThat(data.resolve(KafkaBarrier.NAME)).exists();
   }
 
   @ParameterizedTest

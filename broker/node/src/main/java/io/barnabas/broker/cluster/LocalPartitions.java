@@ -30,6 +30,7 @@ import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.controller.ImageListener;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.takeover.RollbackReview;
 import io.barnabas.replication.CopyLimits;
 import io.barnabas.replication.InSyncChanges;
 import io.barnabas.replication.ReplicaWorld;
@@ -346,8 +347,12 @@ public final class LocalPartitions {
         .askAll(home, shard -> CompletableFuture.completedStage(shard.active().closed()))
         .thenAccept(
             byShard -> {
+              boolean isUnfitForKafka = RollbackReview.refuses(image.get());
               for (LogDirectory directory : logDirs.directories()) {
                 if (directories.contains(directory.path())) {
+                  if (isUnfitForKafka) {
+                    directory.keepKafkaOut();
+                  }
                   directory.noteClosed(
                       byShard.stream()
                           .flatMap(List::stream)

@@ -10,7 +10,6 @@ import io.barnabas.log.directory.DirectorySummary;
 import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.directory.KafkaBarrier;
 import io.barnabas.log.directory.PartitionFolder;
-import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.Tiering;
@@ -24,12 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /** Looks through the partitions' folders for work that only Barnabas can finish. Blocking. */
 final class RollbackLogs {
-  private static final Pattern UNFINISHED =
-      Pattern.compile(MissingSegments.FILE_NAME + "|awaits-bucket|pending-cut-.*");
 
   private final Volume volume;
   private final List<DirectorySummary> directories;
@@ -91,7 +87,7 @@ final class RollbackLogs {
       String topic = log.getKey().topic();
       List<String> files =
           volume.list(log.getValue().getFirst()).stream().map(Volume.Entry::name).toList();
-      if (log.getValue().size() > 1 || files.stream().anyMatch(UNFINISHED.asMatchPredicate())) {
+      if (log.getValue().size() > 1 || files.stream().anyMatch(KafkaBarrier::marksUnfinishedWork)) {
         unfinished.add(log.getKey().toString());
       }
       if (files.contains(LocalTier.CHECKPOINT_FILE)

@@ -118,7 +118,7 @@ public record RollbackPlan(
       if (survey.verdict(path) != DirectorySurvey.Verdict.OWN) {
         throw new TakeoverRefusedException(
             path
-                + " is not a readable log directory of this node. Check log.dirs and node.id in the settings, the mounts, and the user");
+                + " is not a readable log directory of this node. Check that the settings file is the broker's, and its log.dirs and node.id. Check the mounts and the user too");
       }
       own.add(DirectorySummary.read(volume, path));
     }

@@ -61,6 +61,10 @@ public final class Inventory {
       items.append(mayHaveRemoteCheckpoint ? "/" + REMOTE : "");
       return new Folder(log.identity().folder(), items.toString());
     }
+
+    boolean mayHaveRemoteCheckpoint() {
+      return items == null || items.endsWith("/" + REMOTE);
+    }
   }
 
   /** Encodes the folders, plus the metadata log's folder if it is in this directory. Blocking. */

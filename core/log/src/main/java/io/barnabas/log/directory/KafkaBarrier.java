@@ -2,18 +2,38 @@ package io.barnabas.log.directory;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
+import io.barnabas.log.LocalTier;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /**
- * An empty folder that keeps Apache Kafka from loading a log directory whose newest records may be
- * only in the journal. Kafka refuses to start beside a folder that is not a partition's, and prints
- * its name. Blocking.
+ * An empty folder that keeps Apache Kafka from loading a log directory whose records may be only in
+ * the journal or in the bucket. Kafka refuses to start beside a folder that is not a partition's,
+ * and prints its name. Blocking.
  */
 @Internal
 public record KafkaBarrier(Path directory) {
   public static final String NAME = "run-barnabas-rollback-before-starting-kafka";
+
+  private static final Pattern UNFINISHED =
+      Pattern.compile("missing-segments|awaits-bucket|pending-cut-.*");
+
+  /** Whether a file in a partition's folder marks a repair or a restore that has not ended. */
+  public static boolean marksUnfinishedWork(String fileName) {
+    return UNFINISHED.matcher(fileName).matches();
+  }
+
+  /** Whether Kafka would serve a closed log without some of its records. */
+  private static boolean isNeededFor(Volume volume, Inventory.Folder folder) throws IOException {
+    return (folder.mayHaveRemoteCheckpoint()
+            && volume.exists(folder.path().resolve(LocalTier.CHECKPOINT_FILE)))
+        || (folder.items() == null
+            && volume.exists(folder.path())
+            && volume.list(folder.path()).stream().anyMatch(it -> marksUnfinishedWork(it.name())));
+  }
 
   public boolean exists(Volume volume) throws IOException {
     return volume.exists(directory.resolve(NAME));
@@ -40,5 +60,14 @@ public record KafkaBarrier(Path directory) {
   /** The caller syncs the directory. */
   public void lift(Volume volume) throws IOException {
     volume.deleteRecursively(directory.resolve(NAME));
+  }
+
+  void liftUnlessNeeded(Volume volume, List<Inventory.Folder> closed) throws IOException {
+    for (Inventory.Folder folder : closed) {
+      if (isNeededFor(volume, folder)) {
+        return;
+      }
+    }
+    lift(volume);
   }
 }

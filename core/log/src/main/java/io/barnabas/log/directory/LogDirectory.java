@@ -43,6 +43,7 @@ public final class LogDirectory {
       new EnumMap<>(CheckpointFile.class);
 
   private List<Inventory.Folder> closed = List.of();
+  private boolean keepsKafkaOut;
 
   private LogDirectory(Path path, Lane lane, DirectoryContent content) {
     this.path = path;
@@ -242,18 +243,27 @@ public final class LogDirectory {
     closed = folders;
   }
 
+  /** Leaves the {@link KafkaBarrier} in place at {@link #markCleanShutdown}. */
+  @Internal
+  public void keepKafkaOut() {
+    keepsKafkaOut = true;
+  }
+
   /**
    * Marks that all logs were closed in order and the checkpoints written; to be called last. Fails
    * if the journal is still there: beside a mark it would pass for an earlier copy's.
    */
   public CompletionStage<Void> markCleanShutdown() {
     List<Inventory.Folder> folders = closed;
+    boolean keepsBarrier = keepsKafkaOut;
     return submit(
         volume -> {
           if (volume.exists(StaleJournal.checkpointIn(path))) {
             throw new IOException("its journal is left, and the next start recovers from it");
           }
-          new KafkaBarrier(path).lift(volume);
+          if (!keepsBarrier) {
+            new KafkaBarrier(path).liftUnlessNeeded(volume, folders);
+          }
           CleanShutdownMark.prepare(volume, path, folders).write(volume);
         });
   }

@@ -69,6 +69,11 @@ public final class RollbackReview {
     return List.copyOf(review.findings);
   }
 
+  /** Whether Kafka would lose records or grant more access, at the cluster's own feature levels. */
+  public static boolean refuses(ClusterImage image) {
+    return of(image, image.features()).stream().anyMatch(it -> it.weight() == REFUSED);
+  }
+
   static boolean hasGroupConfigs(Map<String, Short> levels) {
     return reaches(levels, MetadataVersion.V4_0_IV0);
   }
