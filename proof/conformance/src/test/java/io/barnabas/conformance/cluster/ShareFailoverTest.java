@@ -12,6 +12,7 @@ import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -22,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class ShareFailoverTest {
   @Test
-  void noRecordIsLostOrDeliveredAfterAConfirmedAcceptWhenEachNodeIsKilled(@TempDir Path folder)
-      throws Exception {
+  void noRecordIsLostOrDeliveredAfterAConfirmedAcceptWhenEachNodeIsKilled(
+      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
     Map<String, String> configs =
         Map.of(
             "min.insync.replicas", "2",
