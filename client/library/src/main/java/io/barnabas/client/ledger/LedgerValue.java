@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
  * A record's value: its sequence number in the partition, its due time, and filler that follows
  * from both.
  *
+ * <p>Internal: for the trial and the endurance run.
+ *
  * @param dueMs 0 unless the record is scheduled
  */
 public record LedgerValue(long sequence, long dueMs) {
