@@ -365,9 +365,7 @@ final class RaftNode implements RaftThread.Pollable {
           Peers.noAnswer(Objects.requireNonNull(ApiKey.forId(request.apiKey()))));
     }
     if (request instanceof RemoveRaftVoterRequest removal) {
-      // The library refuses a removal until its leader has committed in its own epoch.
-      return once(() -> !leadsWithoutCommit())
-          .thenCompose(_ -> removesLeaderOfTwo(removal) ? handOver() : pass(request, version));
+      return remove(removal, version);
     }
     if (request.apiKey() == ApiKey.VOTE.id()) {
       RaftAccess.allowPreVotesAfterFetchTimeout(client(), time.milliseconds());
@@ -385,6 +383,25 @@ final class RaftNode implements RaftThread.Pollable {
                 KafkaMessages.kafkaRequest(request, version),
                 time.milliseconds()))
         .thenApply(RaftResponse::data);
+  }
+
+  /** The library refuses a removal until its leader has committed in its own epoch. */
+  private CompletionStage<ApiMessage> remove(RemoveRaftVoterRequest removal, short version) {
+    return once(() -> !leadsWithoutCommit())
+        .thenCompose(
+            _ -> {
+              if (removesLeaderOfTwo(removal)) {
+                return handOver();
+              }
+              // This node may win an election before the library takes the request.
+              boolean wasLeader = client().leaderAndEpoch().isLeader(member.nodeId());
+              return pass(removal, version)
+                  .thenCompose(
+                      response ->
+                          !wasLeader && leadsWithoutCommit()
+                              ? remove(removal, version)
+                              : CompletableFuture.completedStage(response));
+            });
   }
 
   private boolean leadsWithoutCommit() {
