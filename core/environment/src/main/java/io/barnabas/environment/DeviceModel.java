@@ -246,14 +246,21 @@ final class DeviceModel {
     return spareShare;
   }
 
-  DiskLoad load() {
+  /** The rates include the open interval, which may last long enough to hide a burst. */
+  DiskLoad load(long nowNs) {
+    double kept = 1 - (nowNs - current.startNs) / REPORTED_NS;
+    double weight = SECOND_NS / REPORTED_NS;
     Map<DiskUse, DiskLoad.Traffic> totals = new EnumMap<>(DiskUse.class);
     Map<DiskUse, DiskLoad.Traffic> rates = new EnumMap<>(DiskUse.class);
     for (DiskUse use : DiskUse.values()) {
       if (use != DiskUse.COMPUTE) {
         Account it = account(use);
         totals.put(use, new DiskLoad.Traffic((double) it.bytes, (double) it.requests));
-        rates.put(use, new DiskLoad.Traffic(it.bytesPerSecond, it.requestsPerSecond));
+        rates.put(
+            use,
+            new DiskLoad.Traffic(
+                kept * it.bytesPerSecond + weight * (it.bytes - it.earlierBytes),
+                kept * it.requestsPerSecond + weight * (it.requests - it.earlierRequests)));
       }
     }
     DiskLoad.Shortage lacking =

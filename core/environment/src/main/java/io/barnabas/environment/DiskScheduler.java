@@ -88,7 +88,7 @@ public final class DiskScheduler {
   public DiskLoad load() {
     List<DiskLoad> result = new ArrayList<>(1);
     update(unused -> {});
-    exclusive.execute(() -> result.add(device.load()));
+    exclusive.execute(() -> result.add(device.load(updatedNs)));
     return result.getFirst();
   }
 

@@ -63,6 +63,9 @@ public final class SlowDisks {
   /** Far below the cap of any cloud volume. A device that moves less is not excused. */
   private static final double CATCH_UP_BYTES_PER_SECOND = 1e6;
 
+  /** The average is over ten seconds, and a rebuild's first 2 MB can already look like a stall. */
+  private static final double BURST_BYTES_PER_SECOND = 2e5;
+
   private static final Set<DiskUse> CATCHING_UP = EnumSet.of(DiskUse.RECOVERY, DiskUse.REBUILD);
   private static final Set<DiskUse> OWN_WORK =
       EnumSet.complementOf(
@@ -269,7 +272,8 @@ public final class SlowDisks {
     long syncMs = probes.syncMs(it.path());
     boolean isOwnQueue =
         !it.speed().isSlow()
-            && isBusyWith(it.path(), InSyncChanges.isSlow(syncMs) ? CATCHING_UP : OWN_WORK);
+            && bytesPerSecond(it.path(), InSyncChanges.isSlow(syncMs) ? CATCHING_UP : OWN_WORK)
+                > CATCH_UP_BYTES_PER_SECOND;
     boolean isUsable = local.logDirWatch().isUsable(it.path());
     it.speed().add(isUsable && !isOwnQueue ? syncMs : 0, peers.usualMs(), nowNs());
     changes += wasAvoided || it.speed().isAvoided() ? 1 : 0;
@@ -282,15 +286,14 @@ public final class SlowDisks {
   }
 
   /** Work that a broker does alone fills even a healthy volume, while its peers' are quiet. */
-  private boolean isBusyWith(Path directory, Set<DiskUse> work) {
+  private double bytesPerSecond(Path directory, Set<DiskUse> work) {
     Map<DiskUse, DiskLoad.Traffic> uses =
         home.disk().of(directory).scheduler(home.clock()).load().perSecond();
     return work.stream()
-            .filter(uses::containsKey)
-            .map(uses::get)
-            .mapToDouble(DiskLoad.Traffic::bytes)
-            .sum()
-        > CATCH_UP_BYTES_PER_SECOND;
+        .filter(uses::containsKey)
+        .map(uses::get)
+        .mapToDouble(DiskLoad.Traffic::bytes)
+        .sum();
   }
 
   /**
@@ -369,7 +372,7 @@ public final class SlowDisks {
             || (own.stall().ms() >= SAMPLED_STALL_MS
                 && peers.responds(peer)
                 && !InSyncChanges.isSlow(syncs.slowestMs())))
-        && !isBusyWith(own.path(), CATCHING_UP)) {
+        && bytesPerSecond(own.path(), CATCHING_UP) <= BURST_BYTES_PER_SECOND) {
       return true;
     }
     return (own.speed().isSlow() || (isOut && own.speed().isAvoided()))
