@@ -85,12 +85,18 @@ class TrialTest {
 
       Files.writeString(ledger, "topic=t\nrecord.size=50\npartitions=1\n0=0-5");
       assertThat(trial(broker, "--check " + ledger).err()).contains("not a whole ledger");
-      Files.writeString(ledger, "topic=gone\nrecord.size=50\npartitions=1\n0=0-5\nacknowledged=6");
-      assertThat(trial(broker, "--check " + ledger))
-          .returns(1, ToolRun::exitCode)
-          .extracting(ToolRun::err)
-          .asString()
-          .contains("were not checked", "gone");
+      Files.writeString(ledger, "topic=t\nrecord.size=50\npartitions=1\n0=0-5\nacknowledged=6");
     }
+    assertThat(
+            ToolRun.of(
+                TrialCommand::new,
+                "--bootstrap-server",
+                "127.0.0.1:1",
+                "--check",
+                ledger.toString()))
+        .returns(1, ToolRun::exitCode)
+        .extracting(ToolRun::err)
+        .asString()
+        .contains("were not checked");
   }
 }

@@ -118,10 +118,11 @@ class NewTieredReplicaTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 3, 9})
-  void recordsOfACorruptObjectAreCopiedToEachNewReplica(int object) {
+  @ValueSource(ints = {0, 40, 100})
+  void recordsOfACorruptObjectAreCopiedToEachNewReplica(int percentile) {
     start(KEEPS_ALL);
-    tiered.bucket.corrupt(tiered.keys(".log").get(object));
+    List<String> objects = tiered.keys(".log");
+    tiered.bucket.corrupt(objects.get((objects.size() - 1) * percentile / 100));
     for (int node = 1; node <= 3; node++) {
       replaceDisk(node);
     }

@@ -158,7 +158,13 @@ class OrdinaryDiskWorkTest {
     broker.set("metadata.log.dir", C.toString()).volume().setMount(B, new Mount(B, true));
     fillAndStop(isOnlyDirectory ? B.toString() : BOTH);
     mounts.unmount(B);
-    for (String name : isOnlyDirectory ? List.of("orders-0", "orders-1") : List.of("orders-0")) {
+    List<String> folders =
+        volume.list(Path.of(B + ".away")).stream()
+            .map(Volume.Entry::name)
+            .filter(it -> it.startsWith("orders-"))
+            .toList();
+    assertThat(folders).hasSize(isOnlyDirectory ? 2 : 1);
+    for (String name : folders) {
       mounts.copy(Path.of(B + ".away", name), B.resolve(name));
     }
 
