@@ -185,7 +185,18 @@ public final class Cluster implements AutoCloseable {
   @Internal
   public <V> SortedMap<TopicPartition, Outcome<V>> askLeaders(
       ClusterView known, Collection<TopicPartition> partitions, Leaders.Question<?, V> question) {
-    return loop.call(() -> new Leaders(brokers, retries, known).ask(partitions, question));
+    return askLeaders(known, partitions, question, config.patienceMs());
+  }
+
+  /** As above, but retries only for the given time. */
+  @Internal
+  public <V> SortedMap<TopicPartition, Outcome<V>> askLeaders(
+      ClusterView known,
+      Collection<TopicPartition> partitions,
+      Leaders.Question<?, V> question,
+      int patienceMs) {
+    return loop.call(
+        () -> new Leaders(brokers, retries, known).ask(partitions, question, patienceMs));
   }
 
   /** The coordinator of a group or of a transactional id, to be asked within {@link #repeat}. */

@@ -3,8 +3,8 @@ package io.barnabas.cli.doctor;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.OffsetLookup;
-import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.metadata.ClusterView;
+import io.barnabas.client.metadata.Outcome;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.console.cluster.HealthReading;
 import io.barnabas.console.figures.ClusterHealth;
@@ -12,11 +12,9 @@ import io.barnabas.console.figures.PartitionFaults;
 import io.barnabas.console.figures.PartitionFaults.Affected;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
 
 /**
  * Reports a lost quorum, nodes that are down, and offline or under-replicated partitions.
@@ -32,17 +30,11 @@ record ClusterFaults(HealthReading reading, List<String> unserved) {
 
   static ClusterFaults of(Cluster cluster) {
     HealthReading reading = HealthReading.of(cluster, TIMEOUT_MS);
-    // The second try spares a partition whose leader was just changing.
-    Set<TopicPartition> unserved = unserved(cluster, reading, _ -> true);
-    if (!unserved.isEmpty()) {
-      LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
-      unserved = unserved(cluster, reading, unserved::contains);
-    }
-    return new ClusterFaults(reading, unserved.stream().map(TopicPartition::toString).toList());
+    return new ClusterFaults(
+        reading, unserved(cluster, reading).stream().map(TopicPartition::toString).toList());
   }
 
-  private static Set<TopicPartition> unserved(
-      Cluster cluster, HealthReading reading, Predicate<TopicPartition> isAsked) {
+  private static Set<TopicPartition> unserved(Cluster cluster, HealthReading reading) {
     ClusterView view = cluster.describeAllTopics();
     Set<TopicPartition> led = new TreeSet<>();
     for (TopicView topic : view.allTopics()) {
@@ -52,10 +44,16 @@ record ClusterFaults(HealthReading reading, List<String> unserved) {
                   view.nodes().containsKey(it.leaderId())
                       && !reading.unreachable().contains(it.leaderId()))
           .map(it -> new TopicPartition(topic.name(), it.index()))
-          .filter(isAsked)
           .forEach(led::add);
     }
-    led.removeAll(new OffsetLookup(cluster).findAvailable(view, led, OffsetSpec.LATEST).keySet());
+    cluster
+        .askLeaders(view, led, OffsetLookup.question(Map.of(), false, TIMEOUT_MS), TIMEOUT_MS)
+        .forEach(
+            (partition, outcome) -> {
+              if (outcome instanceof Outcome.Answered<?>) {
+                led.remove(partition);
+              }
+            });
     return led;
   }
 

@@ -91,11 +91,18 @@ public final class Leaders {
    */
   public <V> CompletionStage<SortedMap<TopicPartition, Outcome<V>>> ask(
       Collection<TopicPartition> partitions, Question<?, V> question) {
+    return ask(partitions, question, brokers.config().patienceMs());
+  }
+
+  /** As above, but retries only for the given time. */
+  @Internal
+  public <V> CompletionStage<SortedMap<TopicPartition, Outcome<V>>> ask(
+      Collection<TopicPartition> partitions, Question<?, V> question, int patienceMs) {
     Survey<V> survey = new Survey<>(partitions, question);
     return partitions.isEmpty()
         ? CompletableFuture.completedStage(survey.outcomes)
         : retries
-            .repeat(brokers.config().patienceMs(), survey::attempt)
+            .repeat(patienceMs, survey::attempt)
             .handle((ignored, failure) -> survey.result(failure));
   }
 
