@@ -114,6 +114,7 @@ record NodeRollback(Volume volume, BrokerConfig config, PrintStream out) {
         volume.move(kept, asideName());
       }
       volume.syncDirectory(metadataDir());
+      new KafkaBarrier(metadataDir()).liftInMetadataLog(volume);
     }
     for (Path logDir : plan.logDirs()) {
       new KafkaBarrier(logDir).lift(volume);

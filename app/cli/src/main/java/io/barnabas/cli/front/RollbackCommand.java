@@ -144,7 +144,7 @@ final class RollbackCommand implements Callable<Integer> {
         .ifPresent(
             it ->
                 steps.add(
-                    "Write a metadata log for Kafka, with %d topics"
+                    "Write a metadata log for Kafka (topics: %d)"
                         .formatted(it.image().topics().size())));
     steps.add(
         "Delete cleaner-offset-checkpoint, so that Kafka compacts each compacted topic from its start");

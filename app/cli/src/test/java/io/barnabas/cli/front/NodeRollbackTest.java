@@ -169,6 +169,8 @@ class NodeRollbackTest {
         });
     assertThat(data.resolve(".kafka_cleanshutdown")).exists();
     assertThat(Files.exists(data.resolve(KafkaBarrier.NAME))).isEqualTo(keepsKafkaOut);
+    assertThat(Files.exists(data.resolve("__cluster_metadata-0/" + KafkaBarrier.NAME + ".cleaned")))
+        .isEqualTo(keepsKafkaOut);
     assertThat(rollBack("--dry-run").exitCode()).isEqualTo(keepsKafkaOut ? 1 : 0);
   }
 

@@ -167,6 +167,7 @@ public final class LocalPartitions {
   ImageListener host(ClusterImage loaded, NodeFeatures features) {
     Journals opened = logDirs.journals();
     logDirs.directories().forEach(this::beginRun);
+    Stages.watch(logDirs.barMetadataLog());
     useJournals(opened.byDirectory());
     partitions.orderAll(
         shard ->

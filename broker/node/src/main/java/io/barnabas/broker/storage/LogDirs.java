@@ -10,11 +10,13 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.DirectorySurvey;
+import io.barnabas.log.directory.KafkaBarrier;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.directory.MetaPropertiesBackup;
 import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.journal.JournalTerms;
+import io.barnabas.metadata.store.KafkaMetadataLog;
 import io.barnabas.protocol.primitive.Uuid;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -254,8 +256,40 @@ public final class LogDirs {
     if (released.size() < owned.size()) {
       return Stages.done();
     }
-    return opening.recordClosed(
-        owned.stream().filter(it -> released.getOrDefault(it.path(), false)).toList());
+    List<OwnedDirectory> clean =
+        owned.stream().filter(it -> released.getOrDefault(it.path(), false)).toList();
+    return opening
+        .recordClosed(clean)
+        .thenCompose(_ -> clean.size() == owned.size() ? unbarMetadataLog() : Stages.done());
+  }
+
+  /** Never fails: the barriers of the log directories keep Kafka out, and this one tells it why. */
+  @Internal
+  public CompletionStage<Void> barMetadataLog() {
+    return inMetadataDir(folder -> new KafkaBarrier(folder)::raiseInMetadataLog);
+  }
+
+  /** A single node that was taken over needs the rollback after a clean shutdown too. */
+  private CompletionStage<Void> unbarMetadataLog() {
+    List<KafkaBarrier> others = owned.stream().map(it -> new KafkaBarrier(it.path())).toList();
+    return inMetadataDir(
+        folder ->
+            volume -> {
+              boolean isNeeded = !KafkaMetadataLog.keptIn(volume, folder).isEmpty();
+              for (KafkaBarrier other : others) {
+                isNeeded |= other.exists(volume);
+              }
+              if (!isNeeded) {
+                new KafkaBarrier(folder).liftInMetadataLog(volume);
+              }
+            });
+  }
+
+  private CompletionStage<Void> inMetadataDir(Function<Path, FileChange> change) {
+    return Stages.settled(
+        Stages.all(
+            opening.node().metadataDir().stream().toList(),
+            it -> journals.shard().disk().laneOf(it).submit(FileChange.work(change.apply(it)))));
   }
 
   static CompletionStage<Void> mark(Path directory, CompletionStage<?> marking) {

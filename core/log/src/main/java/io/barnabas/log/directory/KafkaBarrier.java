@@ -18,6 +18,12 @@ import org.slf4j.LoggerFactory;
 public record KafkaBarrier(Path directory) {
   public static final String NAME = "run-barnabas-rollback-before-starting-kafka";
 
+  /**
+   * Kafka opens the metadata log first, and could fail on it with an error that names no remedy.
+   * Before it reads or changes that log, it takes the name of each such file for an offset.
+   */
+  private static final String IN_METADATA_LOG = NAME + ".cleaned";
+
   private static final Pattern UNFINISHED =
       Pattern.compile("missing-segments|awaits-bucket|pending-cut-.*");
 
@@ -60,6 +66,22 @@ public record KafkaBarrier(Path directory) {
   /** The caller syncs the directory. */
   public void lift(Volume volume) throws IOException {
     volume.deleteRecursively(directory.resolve(NAME));
+  }
+
+  /** Makes Kafka stop earlier, at the directory's metadata log, if there is one. */
+  public void raiseInMetadataLog(Volume volume) throws IOException {
+    Path folder = directory.resolve(DirectorySurvey.METADATA_FOLDER);
+    if (volume.exists(folder) && !volume.exists(folder.resolve(IN_METADATA_LOG))) {
+      volume.open(folder.resolve(IN_METADATA_LOG), Volume.OpenMode.WRITE).close();
+      volume.syncDirectory(folder);
+    }
+  }
+
+  public void liftInMetadataLog(Volume volume) throws IOException {
+    Path folder = directory.resolve(DirectorySurvey.METADATA_FOLDER);
+    if (volume.delete(folder.resolve(IN_METADATA_LOG))) {
+      volume.syncDirectory(folder);
+    }
   }
 
   void liftUnlessNeeded(Volume volume, List<Inventory.Folder> closed) throws IOException {

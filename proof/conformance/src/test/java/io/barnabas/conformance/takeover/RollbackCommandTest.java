@@ -191,9 +191,7 @@ class RollbackCommandTest {
           barnabas.kill();
         }
       }
-      if (trip == 3) {
-        assertKafkaRefuses(release, settings);
-      }
+      assertKafkaRefuses(release, settings);
       assertRollsBack(settings);
       assertRollsBack(settings);
       try (BrokerProcess kafka = release.start(settings);
