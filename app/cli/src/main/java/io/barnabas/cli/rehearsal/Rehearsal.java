@@ -43,12 +43,16 @@ public final class Rehearsal {
             "--override", "console.port=" + freePort(),
             "--override", "log.dirs=" + arguments[0]));
     Process broker = new ProcessBuilder(command).inheritIO().start();
+    // If this JVM is killed, build/assemble ends the broker.
+    Path pid = Path.of(arguments[0], "broker.pid");
     List<String> failures = new ArrayList<>();
     try {
+      Files.writeString(pid, Long.toString(broker.pid()));
       failures.addAll(rehearse(server, Path.of(arguments[0])));
     } finally {
       announce(3, "writing the broker's cache");
       end(broker);
+      Files.deleteIfExists(pid);
     }
     announce(4, "writing the tools' cache");
     failures.forEach(System.err::println);
