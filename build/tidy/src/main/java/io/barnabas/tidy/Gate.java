@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Decides from {@code .ci/gate} which slow tests a change does not need. */
-record Gate(List<TestGroup> groups) {
+record Gate(Checkout checkout, List<TestGroup> groups) {
   static Gate of(Checkout checkout) {
-    return new Gate(TestGroup.parse(checkout.read(Path.of(".ci", "gate"))));
+    return new Gate(checkout, TestGroup.parse(checkout.read(Path.of(".ci", "gate"))));
   }
 
   /** Returns the last group that names the class, unless any of its groups has to run. */
@@ -22,7 +22,8 @@ record Gate(List<TestGroup> groups) {
             || groups.stream()
                 .filter(group -> group.tests().isEmpty() || group.has(test))
                 .anyMatch(
-                    group -> group.inputs().isEmpty() || changed.stream().anyMatch(group::reads));
+                    group -> group.inputs().isEmpty() || changed.stream().anyMatch(group::reads))
+            || changed.stream().anyMatch(file -> test.imports(file, checkout));
     return runs
         ? Optional.empty()
         : groups.reversed().stream().filter(it -> it.has(test)).findFirst();

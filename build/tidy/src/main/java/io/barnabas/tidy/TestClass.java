@@ -2,6 +2,7 @@ package io.barnabas.tidy;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A test class, as the files in {@code .ci} name it.
@@ -33,5 +34,14 @@ record TestClass(String module, String source) {
     return Path.of(module + SOURCES + source)
         .resolveSibling("")
         .equals(Path.of(file).resolveSibling(""));
+  }
+
+  /** Whether the file is test code that this class imports itself. */
+  boolean imports(String file, Checkout checkout) {
+    String[] parts = file.split(SOURCES + "|\\.java$", -1);
+    return parts.length == 3
+        && Pattern.compile("import (static )?" + parts[1].replace("/", "\\.") + "[.;]")
+            .matcher(checkout.read(Path.of(module + SOURCES + source)))
+            .find();
   }
 }

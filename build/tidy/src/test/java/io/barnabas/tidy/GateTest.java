@@ -44,6 +44,13 @@ class GateTest {
   }
 
   @Test
+  void aTestRunsAfterAChangeToAHelperThatItImports() {
+    assertThat(runAfter("proof/conformance/src/test/java/io/barnabas/conformance/wire/Wire.java"))
+        .contains("AnswersTest", "FuzzTest")
+        .doesNotContain("ChartTest");
+  }
+
+  @Test
   void aChangeToAModulesPomRunsAllItsTests() {
     assertThat(TESTS)
         .filteredOn(test -> !test.module().equals("proof/simulator")) // divided by feature

@@ -87,6 +87,29 @@ class GreenCommitsTest {
   }
 
   @Test
+  void aMissingOrConflictedFileHasNoRecords() throws IOException {
+    assertThat(sh("rm .ci/green; .ci/slice first")).contains("first has passed on");
+    sh("(echo '<<<<<<< a'; cat .ci/green; echo =======; echo '>>>>>>> b') > target/g");
+    assertThat(sh("cp target/g .ci/green; .ci/slice --list"))
+        .matches("first +never\nsecond +never\n");
+    sh(".ci/slice second");
+    assertThat(green()).isEqualTo("second");
+  }
+
+  @Test
+  void ctrlCEndsTheBuild() throws IOException {
+    String interrupt =
+        """
+        set -m; cp '%s'/.ci/watch .ci
+        MAVEN='echo $$ > target/pid; exec sleep 20' .ci/slice first &
+        until [ -s target/pid ]; do sleep 0.1; done; sleep 0.5
+        kill -INT -- -$!; wait
+        for _ in $(seq 50); do ps -o stat= -p "$(cat target/pid)" | grep -qv Z || exec echo ended; sleep 0.1; done
+        """;
+    assertThat(sh(interrupt.formatted(Checkout.around(Path.of("")).root()))).endsWith("ended\n");
+  }
+
+  @Test
   void aSecondRunInTheSameCheckoutIsRefused() throws IOException {
     assertThat(sh("MAVEN='MAVEN= .ci/slice second || :' .ci/slice first"))
         .contains("already running");
