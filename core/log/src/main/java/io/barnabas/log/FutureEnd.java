@@ -31,7 +31,7 @@ public record FutureEnd(LogIdentity source, LogIdentity copy, long endOffset)
     long startOffset = source.logStartOffset();
     FutureEnd end = new FutureEnd(source.identity(), copy.identity(), source.logEndOffset());
     return source
-        .close()
+        .closeWhole()
         .thenCompose(_ -> copy.close())
         .thenCompose(_ -> shard.disk().runApart(shard, end))
         .thenApply(_ -> new StartPoint(startOffset, end.endOffset(), cleanedOffset, true));

@@ -483,6 +483,18 @@ public final class PartitionLog {
   }
 
   /**
+   * As {@link #close}, but recovers a log that has failed, and may be repeated until it succeeds.
+   * Only then can the folder be opened again in this run: its newest records may be only in memory
+   * and in the journal, which is read only at a start.
+   */
+  @Internal
+  public CompletionStage<Void> closeWhole() {
+    return life.unavailable() instanceof LogException.StorageFailure
+        ? reopen().thenCompose(_ -> closeWhole())
+        : close();
+  }
+
+  /**
    * Closes the log in order: writes and syncs all that the next {@link #open} needs to believe its
    * files. A log that has failed is let go; one that fails now can be reopened, or let go as well.
    */

@@ -420,12 +420,15 @@ public final class Replica {
   @Internal
   public CompletionStage<Void> prepend(long startOffset, FileChange addSegments) {
     PartitionLog old = log;
-    CompletionStage<Void> added = old.close().thenCompose(_ -> change(addSegments));
-    Function<Long, CompletionStage<Void>> reopen =
+    CompletionStage<Void> added = old.closeWhole().thenCompose(_ -> change(addSegments));
+    Function<Long, CompletionStage<Void>> open =
         offset -> {
           var start = new StartPoint(offset, old.recoveryPoint(), old.cleanedOffset(), false);
-          return untilDone("Reopening", () -> continueIn(old.identity(), start, owner.journal()));
+          return continueIn(old.identity(), start, owner.journal());
         };
+    Function<Long, CompletionStage<Void>> reopen =
+        offset ->
+            untilDone("Reopening", () -> old.closeWhole().thenCompose(_ -> open.apply(offset)));
     return cutting(
         added
             .handle(Stages.outcome((_, it) -> it == null ? startOffset : old.logStartOffset()))

@@ -7,6 +7,7 @@ import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.Warnings;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.ResourceBudget;
+import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.log.LocalTier;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.protocol.ErrorCode;
@@ -21,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -184,6 +186,29 @@ class TieringEndTest {
     topic.pass(40);
     tiered.assertStartsAt(0);
     assertThat(tiered.keys("/data/")).isEmpty();
+  }
+
+  @Test
+  void recordsThatAreOnlyInTheJournalSurviveADownloadThatCannotCloseTheLog() {
+    replaceDisks(1, 2, 3);
+    reassign(1);
+    topic.pass(10);
+    topic.produce(2);
+    AtomicBoolean isDue = new AtomicBoolean(true);
+    Path active = ReplicatedTopic.FOLDER.resolve("00000000000000000032.log");
+    topic
+        .disk(1)
+        .setFaults(
+            it ->
+                it.kind() == FaultPlan.Kind.WRITE
+                        && it.path().equals(active)
+                        && isDue.getAndSet(false)
+                    ? FaultPlan.Fault.FAIL
+                    : FaultPlan.Fault.NONE);
+    switchTieringOff();
+    topic.pass(60);
+    assertThat(isDue).isFalse();
+    tiered.assertStartsAt(0);
   }
 
   @Test

@@ -94,7 +94,11 @@ final class LogSwitch {
   }
 
   private CompletionStage<PartitionPlace> settle() {
-    return shard.disk().runApart(shard, this::isInNewPlace).thenCompose(this::open);
+    return replica
+        .log()
+        .closeWhole()
+        .thenCompose(_ -> shard.disk().runApart(shard, this::isInNewPlace))
+        .thenCompose(this::open);
   }
 
   /**

@@ -56,6 +56,7 @@ class MovedLogTest {
   /** A topic whose partition is in the first directory and whose records are synced at once. */
   private void start() {
     broker.start();
+    alter(TOPIC, A);
     topics().create(TOPIC, 1, Map.of("flush.messages", "1", "segment.bytes", String.valueOf(MB)));
     produce();
     assertThat(broker.volume().exists(A.resolve("orders-0"))).isTrue();
@@ -366,6 +367,28 @@ class MovedLogTest {
     for (long at = 1; at <= operations; at++) {
       failAt(at);
     }
+  }
+
+  @Test
+  void recordsThatAreOnlyInTheJournalSurviveAMoveWhoseSourceCannotBeClosed() throws IOException {
+    broker.start();
+    alter(TOPIC, A);
+    topics().create(TOPIC, 1, Map.of());
+    topics().produce(TOPIC, 0, Topics.batch(10));
+    AtomicLong left = new AtomicLong(1);
+    Path active = A.resolve("orders-0/00000000000000000000.log");
+    broker
+        .volume()
+        .setFaults(
+            it ->
+                it.kind() == FaultPlan.Kind.WRITE && it.path().equals(active) && isNext(it, left)
+                    ? Fault.FAIL
+                    : Fault.NONE);
+    broker.connect().send(2, alteration(TOPIC, B));
+    broker.runForMs(60_000);
+
+    assertThat(left).hasValueLessThan(1);
+    assertThat(produce().baseOffset()).isEqualTo(1);
   }
 
   private long operationsOfAMove() {
