@@ -63,7 +63,10 @@ class ManualTest {
 
       type(terminal, withoutSystemd("## Restore the files"));
       assertThat(terminal.home().resolve("data.old/trial-0")).isDirectory();
-      assertThat(terminal.output("bin/kafka-topics.sh --list --bootstrap-server localhost:9092"))
+      assertThat(
+              terminal
+                  .output("bin/kafka-topics.sh --list --bootstrap-server localhost:9092")
+                  .lines())
           .contains("greetings")
           .doesNotContain("trial");
       assertThat(terminal.output(firstSteps.getLast())).isEqualTo("hello, castle\n");
