@@ -167,7 +167,6 @@ public final class LocalPartitions {
   ImageListener host(ClusterImage loaded, NodeFeatures features) {
     Journals opened = logDirs.journals();
     logDirs.directories().forEach(this::beginRun);
-    Stages.watch(logDirs.barMetadataLog());
     useJournals(opened.byDirectory());
     partitions.orderAll(
         shard ->
@@ -183,6 +182,8 @@ public final class LocalPartitions {
             image);
     hosting = updates;
     logDirWatch.start();
+    // Behind the first look at each directory: until then, new partitions avoid it.
+    home.execute(() -> Stages.watch(logDirs.barMetadataLog()));
     features.onLoad(loaded);
     updates.hostAll(loaded);
     logDirs.losses().clearWhenSettled(partitions);

@@ -275,7 +275,7 @@ public final class LogDirs {
     return inMetadataDir(
         folder ->
             volume -> {
-              boolean isNeeded = !KafkaMetadataLog.keptIn(volume, folder).isEmpty();
+              boolean isNeeded = KafkaMetadataLog.isKeptIn(volume, folder);
               for (KafkaBarrier other : others) {
                 isNeeded |= other.exists(volume);
               }

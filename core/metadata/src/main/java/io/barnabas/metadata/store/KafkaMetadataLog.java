@@ -190,6 +190,12 @@ public final class KafkaMetadataLog {
     volume.delete(logDir.resolve(FileNames.FOLDER).resolve(QuorumState.FILE_NAME));
   }
 
+  /** Whether the log that the first takeover kept is still there. Lists no folder. */
+  @Internal
+  public static boolean isKeptIn(Volume volume, Path logDir) throws IOException {
+    return volume.exists(logDir.resolve(KEPT_FOLDER));
+  }
+
   /** The logs that takeovers have kept, the latest last. */
   @Internal
   public static List<Path> keptIn(Volume volume, Path logDir) throws IOException {
