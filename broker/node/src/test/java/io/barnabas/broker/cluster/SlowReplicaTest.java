@@ -43,6 +43,8 @@ class SlowReplicaTest {
   /** Two of the usual random stalls in one write would look like a wait for the slow node. */
   private static final Delays SHORT_STALLS = new Delays(20_000, 500_000, 300_000, 5, 90 * MS_NS);
 
+  private static final Delays NO_STALLS = new Delays(20_000, 500_000, 300_000, 0, 0);
+
   private SimulatedQuorum cluster = SimulatedQuorum.ofVoters(8, 3);
   private final Warnings warnings = new Warnings();
 
@@ -213,6 +215,8 @@ class SlowReplicaTest {
 
   @Test
   void aDiskThatStaysFiveTimesSlowerLeavesAlthoughNoWriteIsLate() {
+    // After a random stall, a disk is not probed again for ten seconds.
+    cluster = SimulatedQuorum.ofVoters(new SimulatedWorld(8, NO_STALLS), 3);
     start(3, 2);
     slow(2, 2);
     slow(3, 2);
