@@ -105,8 +105,9 @@ class GreenCommitsTest {
         until [ -s target/pid ]; do sleep 0.1; done; sleep 0.5
         kill -INT -- -$!; wait
         for _ in $(seq 50); do ps -o stat= -p "$(cat target/pid)" | grep -qv Z || exec echo ended; sleep 0.1; done
-        """;
-    assertThat(sh(interrupt.formatted(Checkout.around(Path.of("")).root()))).endsWith("ended\n");
+        """
+            .formatted(Checkout.around(Path.of("")).root());
+    assertThat(sh(interrupt)).endsWith("ended\n");
   }
 
   @Test
