@@ -119,7 +119,9 @@ spec:
   nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]}]}}
 END
 done | kubectl create -f -
-kubectl wait --for=create --timeout=3m node/box serviceaccount/default
+# kubectl waits for one missing resource, but fails at once for two.
+kubectl wait --for=create --timeout=3m node/box
+kubectl wait --for=create --timeout=3m serviceaccount/default
 kubectl wait --for=condition=Ready --timeout=3m node/box
 echo 'The cluster runs.'
 
