@@ -20,7 +20,8 @@ public final class NodeVolumes {
   public static SimulatedVolume create(SimulatedWorld world, Path root) {
     SimulatedVolume volume = world.newVolume(root);
     if (Boolean.getBoolean("capped")) {
-      volume.cap(CAPS.get(world.randomness().nextInt(CAPS.size())));
+      // Alike for all nodes, because a far slower disk stays out of the ISR by design.
+      volume.cap(CAPS.get(Math.floorMod(world.seed(), CAPS.size())));
     }
     return volume;
   }

@@ -110,6 +110,7 @@ final class Operator {
     int id = cluster.shape().brokers();
     balance(Set.of(id));
     boolean isEmpty = partitions.stream().noneMatch(it -> it.image().replicas().contains(id));
+    CompletableFuture<Void> balanced = new CompletableFuture<>();
     if (isEmpty && !cluster.shape().isController(id)) {
       ClusterNode successor = cluster.replace(cluster.broker(id), id);
       long epoch = cluster.image().offset();
@@ -118,8 +119,18 @@ final class Operator {
           () -> !isRegisteredUpTo(id, epoch),
           "A broker is not forgotten");
       successor.start();
+      repeat(() -> restartIfForgotten(successor), balanced);
     }
     balance(Set.of());
+    balanced.complete(null);
+  }
+
+  /** A delayed repetition of the request may unregister the successor too, as in Kafka. */
+  private void restartIfForgotten(ClusterNode node) {
+    if (node.isReady() && !cluster.image().brokers().containsKey(node.id())) {
+      node.end(false);
+      node.start();
+    }
   }
 
   /** Has the controller's balancer empty the first replica's broker, if another can stand in. */

@@ -28,6 +28,7 @@ import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.Watch;
 import io.barnabas.simulator.WireClient;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,13 +138,19 @@ final class RestoreRun {
     patience.poll(
         () -> {
           world.runFor(300 * MS);
-          List<Integer> delivered =
-              readings.stream()
-                  .flatMap(it -> it.upTo(it.fetchAll()).stream())
-                  .map(it -> ScheduleLedger.numberIn(it.value()))
-                  .toList();
+          // The ledger judges repetitions within the restore point, since a failover allows some.
+          Set<Integer> delivered = new HashSet<>();
+          List<Integer> sinceRestore = new ArrayList<>();
+          for (Reading reading : readings) {
+            long savedEnd =
+                state.log(reading.partition.topic(), reading.partition.index()).endOffset();
+            for (StoredLog.Stored record : reading.upTo(reading.fetchAll())) {
+              (record.offset() < savedEnd ? delivered : sinceRestore)
+                  .add(ScheduleLedger.numberIn(record.value()));
+            }
+          }
           state.require(
-              Set.copyOf(delivered).size() == delivered.size(),
+              sinceRestore.stream().allMatch(delivered::add),
               () -> "is restored, and a scheduled record is delivered twice");
           return delivered.containsAll(ScheduleLedger.keptIn(state));
         },
