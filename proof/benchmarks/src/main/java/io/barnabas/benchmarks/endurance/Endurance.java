@@ -22,6 +22,12 @@ public final class Endurance implements Callable<Integer> {
   /** In a shorter run, the second half begins before retention has caught up. */
   private static final int JUDGED_MINUTES = 20;
 
+  /**
+   * Each move of a group coordinator starts its members' session timeouts anew. With more frequent
+   * restarts, a member whose last request was lost would keep its partitions forever.
+   */
+  private static final int MIN_RESTART_SECONDS = 120;
+
   /** The certificates last for a little less than a day. */
   private static final int MAX_MINUTES = 1_200;
 
@@ -75,7 +81,7 @@ public final class Endurance implements Callable<Integer> {
       Path script = checkout.resolve("proof/benchmarks/endurance_client.py");
       workload.start(
           new OutsideClients(cluster, script, results.resolve("clients.log")),
-          Duration.ofSeconds(Math.clamp(minutes * 3L, 45, 180)));
+          Duration.ofSeconds(Math.clamp(minutes * 3L, MIN_RESTART_SECONDS, 180)));
       watch(workload, probe, samples);
       workload.drain();
       Ledger.require(
