@@ -72,7 +72,8 @@ final class PackWriter implements Packs {
    * one listing per point on average.
    */
   CompletionStage<Void> begin(long pointNumber, boolean listsAll) {
-    number = pointNumber;
+    // A former controller's request may come late. Expiry would delete a pack with its old number.
+    number = Math.max(number, pointNumber);
     readBack();
     if (intact.isEmpty() || (!listsAll && ++checks % (1 + intact.size() / 100) != 0)) {
       return Stages.done();
