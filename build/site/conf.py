@@ -1,14 +1,18 @@
 """Sphinx settings for the manual's site. The pages are the checkout's Markdown files, where they are."""
 import posixpath
 import re
+from pathlib import Path
 from typing import Any
 
+from docutils import nodes
 from pygments.lexers.special import TextLexer
 from sphinx.application import Sphinx
 from sphinx.search.en import SearchEnglish
 
 JAVADOC = 'build/site/javadoc'
 DECISIONS = 'build/site/decisions'
+SETTINGS = 'docs/reference/settings'
+MIRROR_SETTINGS = 'docs/reference/mirror-settings'
 
 project = 'Barnabas'
 root_doc = 'README'
@@ -25,6 +29,7 @@ html_copy_source = False
 html_show_copyright = False
 html_static_path = ['static']
 html_css_files = ['manual.css']
+html_search_scorer = str(Path(__file__).with_name('ranking.js'))
 
 
 class ManualSearch(SearchEnglish):
@@ -65,6 +70,24 @@ def prepare(app: Sphinx, page: str, source: list[str]) -> None:
         source[0] += toctree('Internals', ['docs/internals/*'])
 
 
+def index_settings(app: Sphinx, doctree: nodes.document) -> None:
+    """Gives each setting's row an anchor, such as #topic-retention.ms, and makes the row a search result."""
+    if app.env.docname == SETTINGS:
+        sections = doctree.next_node(nodes.section).children
+        scopes = {it['ids'][0]: it for it in sections if isinstance(it, nodes.section)}
+    elif app.env.docname == MIRROR_SETTINGS:
+        scopes = {'mirror': doctree}
+    else:
+        return
+    for scope, part in scopes.items():
+        for row in list(part.findall(nodes.row)):
+            for name in list(row[0].findall(nodes.literal)):
+                anchor = f'{scope}-{name.astext()}'
+                row['ids'].append(anchor)
+                name.replace_self(nodes.reference('', '', name.deepcopy(), refid=anchor))
+                app.env.domains.standard_domain.note_object(f'{scope}-setting', name.astext(), anchor, row)
+
+
 def finish(app: Sphinx, page: str, template: str, context: dict[str, Any], doctree: object) -> None:
     if page == 'README.zh-CN':
         context['language'] = 'zh-CN'  # or a browser may pick Japanese forms of the characters
@@ -76,5 +99,8 @@ def finish(app: Sphinx, page: str, template: str, context: dict[str, Any], doctr
 def setup(app: Sphinx) -> None:
     app.add_search_language(ManualSearch)
     app.add_lexer('mermaid', TextLexer)
+    for scope in ('broker', 'topic', 'group', 'mirror'):
+        app.add_object_type(f'{scope}-setting', f'{scope}-setting', objname=f'{scope} setting')
+    app.connect('doctree-read', index_settings)
     app.connect('html-page-context', finish)
     app.connect('source-read', prepare)
