@@ -1,10 +1,12 @@
 """Sphinx settings for the manual's site. The pages are the checkout's Markdown files, where they are."""
+import json
 import posixpath
 import re
+from collections import Counter
 from pathlib import Path
 from typing import Any
 
-from docutils import nodes
+from docutils import nodes  # type: ignore  # its type stubs are a separate package
 from pygments.lexers.special import TextLexer
 from sphinx.application import Sphinx
 from sphinx.search.en import SearchEnglish
@@ -35,6 +37,7 @@ html_search_scorer = str(Path(__file__).with_name('ranking.js'))
 class ManualSearch(SearchEnglish):
     """Searches for a setting by its whole name, and for Chinese, which has no spaces, by pairs of characters."""
 
+    stopwords = SearchEnglish.stopwords | {'can', 'do', 'does', 'how', 'i', 'my', 'what', 'when', 'where', 'why'}
     js_splitter_code = r'''
         var splitQuery = (query) => [
           ...query.match(/\w+(\.\w+)*/g) ?? [],
@@ -88,6 +91,23 @@ def index_settings(app: Sphinx, doctree: nodes.document) -> None:
                 app.env.domains.standard_domain.note_object(f'{scope}-setting', name.astext(), anchor, row)
 
 
+def count_words(app: Sphinx, failure: Exception | None) -> None:
+    """Writes how often each page repeats a word, for ranking.js. Sphinx's index has only whether a page has it."""
+    if failure:
+        return
+    language = ManualSearch({})
+    counts = {}
+    for page in sorted(app.env.found_docs):
+        words = Counter(language.split(app.env.get_doctree(page).astext().lower()))
+        stems: Counter[str] = Counter()
+        for word, count in words.items():
+            stems[language.stem(word)] += count
+        counts[page] = {'length': words.total(), 'repeated': {stem: n for stem, n in stems.items() if n > 1}}
+    # The counts go first, because loading the index starts a waiting search.
+    index = app.outdir / 'searchindex.js'
+    index.write_bytes(f'var wordCounts = {json.dumps(counts, separators=(",", ":"))};\n'.encode() + index.read_bytes())
+
+
 def finish(app: Sphinx, page: str, template: str, context: dict[str, Any], doctree: object) -> None:
     if page == 'README.zh-CN':
         context['language'] = 'zh-CN'  # or a browser may pick Japanese forms of the characters
@@ -101,6 +121,7 @@ def setup(app: Sphinx) -> None:
     app.add_lexer('mermaid', TextLexer)
     for scope in ('broker', 'topic', 'group', 'mirror'):
         app.add_object_type(f'{scope}-setting', f'{scope}-setting', objname=f'{scope} setting')
+    app.connect('build-finished', count_words)
     app.connect('doctree-read', index_settings)
     app.connect('html-page-context', finish)
     app.connect('source-read', prepare)

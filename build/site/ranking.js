@@ -1,9 +1,9 @@
 // Orders the results of Sphinx's search. Sphinx alone gives every page with a matching heading the same score.
-/* global Search, Stemmer, splitQuery, stopwords */
-/* exported Scorer */
+/* global Search, Stemmer, splitQuery, stopwords, wordCounts */
 
-const CONTRIBUTOR_PAGES = /^(docs\/(internals|decisions)\/|build\/|proof\/|ARCHITECTURE|CONTRIBUTING|STYLE|CHANGELOG)/;
-const REFERENCE_PAGES = /^docs\/reference\//;
+// A query in Chinese finds only the Chinese page, so that page need not compete for English ones.
+const LAST_PAGES = /^(docs\/(internals|decisions)\/|build\/|proof\/|ARCHITECTURE|CONTRIBUTING|STYLE|CHANGELOG|README\.)/;
+const REFERENCE_PAGES = /^docs\/(reference\/|benchmarks|compatibility)/;
 
 /**
  * @param {string} text
@@ -30,8 +30,19 @@ function likeness(query, heading) {
 /**
  * @param {string[]} query the stems of the query
  * @param {string} page
+ * @returns {number} from 0 to 1: how often the page has the query's rarest word, for its length, as in BM25
+ */
+function frequency(query, page) {
+  const { length, repeated } = wordCounts[page];
+  const count = Math.min(length, ...query.map((word) => (Object.hasOwn(repeated, word) ? repeated[word] : 1)));
+  return count / (count + 2 + length / 500);
+}
+
+/**
+ * @param {string[]} query the stems of the query
+ * @param {string} page
  * @param {string} anchor of one section, or empty for the page's best section
- * @returns {number} from 0 to 2: how well the page's title and the section's heading match
+ * @returns {number} from 0 to 4: how well the page's title, the section's heading and the page's text match
  */
 function relevance(query, page, anchor) {
   const { docnames, titles, alltitles } = Search._index;
@@ -40,10 +51,10 @@ function relevance(query, page, anchor) {
   const sections = Object.keys(alltitles)
     .filter((heading) => alltitles[heading].some(([file, id]) => file === number && (!anchor || anchor === `#${id}`)))
     .map((heading) => likeness(query, `${title} ${heading}`));
-  return likeness(query, title) + Math.max(0, ...sections);
+  return likeness(query, title) + Math.max(0, ...sections) + 2 * frequency(query, page);
 }
 
-var Scorer = {
+globalThis.Scorer = {
   // Sphinx needs these weights, which are its defaults. Only the order that score() gives is shown.
   objNameMatch: 11,
   objPartialMatch: 6,
@@ -68,7 +79,7 @@ var Scorer = {
     }
     // A section that matches comes just before its own page.
     const match = relevance(stems(query), page, anchor) + (anchor ? 0.01 : 0);
-    if (CONTRIBUTOR_PAGES.test(page)) {
+    if (LAST_PAGES.test(page)) {
       return match - 10;
     }
     return REFERENCE_PAGES.test(page) ? 0.75 * match : match + 0.1;
