@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The same power cuts for Barnabas and Apache Kafka, side by side: prints the table of the README.
+ * The same power cuts for Barnabas and Apache Kafka, side by side: prints the table of Durability.
  * Run by {@code proof/conformance/power-cut}.
  */
 @EnabledIfSystemProperty(named = "power.kafka", matches = ".+", disabledReason = "a long run")
@@ -56,9 +56,9 @@ class PowerCutComparisonTest {
 
   private Map<String, BrokerSettings> settings() {
     Map<String, BrokerSettings> settings = new LinkedHashMap<>();
-    settings.put("Apache Kafka 4.3.1", in("kafka").madeBy(KAFKA));
+    settings.put("Apache Kafka 4.4.0", in("kafka").madeBy(KAFKA));
     settings.put(
-        "Apache Kafka 4.3.1, `log.flush.interval.messages=1`",
+        "Apache Kafka 4.4.0, `log.flush.interval.messages=1`",
         in("kafka-sync").madeBy(KAFKA).with("log.flush.interval.messages", "1"));
     settings.put("Barnabas", in("barnabas"));
     settings.put(
