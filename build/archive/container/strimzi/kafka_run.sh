@@ -80,7 +80,7 @@ format_new_directories() {
   done
 }
 
-# The next image may be Kafka's, which has to compact our logs anew (see the limits in docs/operations/upgrades.md).
+# The next image may be Kafka's, which has to compact our logs anew (see the limits in docs/migration/rollback.md).
 # So our progress is set aside while the node is down. Kafka creates the file when it starts.
 set_compaction_aside() {
   local file
