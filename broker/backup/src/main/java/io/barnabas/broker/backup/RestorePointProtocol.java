@@ -14,6 +14,7 @@ import io.barnabas.protocol.message.WriteTxnMarkersRequest;
 import io.barnabas.protocol.message.WriteTxnMarkersResponse;
 import io.barnabas.protocol.primitive.MessageWriter;
 import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.primitive.TaggedFields;
 import io.barnabas.replication.backup.SavedLog;
 import io.barnabas.replication.remote.Attempt;
 import java.nio.ByteBuffer;
@@ -246,10 +247,7 @@ final class RestorePointProtocol {
   static <T> Optional<T> find(
       List<RawTaggedField> fields, int tag, Function<ByteBuffer, T> reader) {
     try {
-      return fields.stream()
-          .filter(it -> it.tag() == tag)
-          .findFirst()
-          .map(it -> reader.apply(it.bytes().duplicate()));
+      return TaggedFields.find(fields, tag).map(reader);
     } catch (MalformedMessageException | IllegalArgumentException malformed) {
       return Optional.empty();
     }

@@ -15,6 +15,7 @@ import io.barnabas.protocol.backup.PointRequest;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.message.WriteTxnMarkersRequest;
+import io.barnabas.protocol.primitive.TaggedFields;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -52,8 +53,7 @@ record RemoteRequests(
 
   private void describeLogDirs(
       Call<DescribeLogDirsRequest> call, ApiHandler<DescribeLogDirsRequest> next) {
-    if (call.request().unknownTaggedFields().stream()
-        .anyMatch(it -> it.tag() == RemoteStatus.TAG)) {
+    if (TaggedFields.has(call.request().unknownTaggedFields(), RemoteStatus.TAG)) {
       logDirs.handle(call, response -> withStatus(call, response));
     } else {
       next.handle(call);

@@ -6,7 +6,7 @@ import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.primitive.RawTaggedField;
-import java.nio.charset.StandardCharsets;
+import io.barnabas.protocol.primitive.TaggedFields;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -98,13 +98,11 @@ public record BackupStatus(
   }
 
   private static RawTaggedField field(String text) {
-    return new RawTaggedField(RemoteStatus.TAG, StandardCharsets.UTF_8.encode(text));
+    return TaggedFields.ofText(RemoteStatus.TAG, text);
   }
 
   private static Stream<Matcher> lines(List<RawTaggedField> fields, String form) {
-    return fields.stream()
-        .filter(it -> it.tag() == RemoteStatus.TAG)
-        .flatMap(it -> StandardCharsets.UTF_8.decode(it.bytes().duplicate()).toString().lines())
+    return TaggedFields.lines(fields, RemoteStatus.TAG)
         .map(Pattern.compile(form, Pattern.DOTALL)::matcher)
         .filter(Matcher::matches);
   }

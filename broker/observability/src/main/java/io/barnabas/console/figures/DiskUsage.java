@@ -7,9 +7,7 @@ import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
-import io.barnabas.protocol.primitive.RawTaggedField;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import io.barnabas.protocol.primitive.TaggedFields;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -118,19 +116,18 @@ public record DiskUsage(String path, String shortOf, List<Use> uses, @Nullable S
     var request =
         new DescribeLogDirsRequest()
             .topics(List.of())
-            .unknownTaggedFields(List.of(new RawTaggedField(TAG, ByteBuffer.allocate(0))));
+            .unknownTaggedFields(List.of(TaggedFields.empty(TAG)));
     return in(cluster.ask(broker, request, DescribeLogDirsResponse.class));
   }
 
   public static boolean isAskedIn(DescribeLogDirsRequest request) {
-    return request.unknownTaggedFields().stream().anyMatch(it -> it.tag() == TAG);
+    return TaggedFields.has(request.unknownTaggedFields(), TAG);
   }
 
   public static DescribeLogDirsResponse response(List<DiskUsage> directories) {
     String lines = directories.stream().map(DiskUsage::line).collect(Collectors.joining("\n"));
     return new DescribeLogDirsResponse()
-        .unknownTaggedFields(
-            List.of(new RawTaggedField(TAG, StandardCharsets.UTF_8.encode(lines))));
+        .unknownTaggedFields(List.of(TaggedFields.ofText(TAG, lines)));
   }
 
   /** Release 0.6.0 skips the sync times. */
@@ -142,9 +139,7 @@ public record DiskUsage(String path, String shortOf, List<Use> uses, @Nullable S
   }
 
   static List<DiskUsage> in(DescribeLogDirsResponse response) {
-    return response.unknownTaggedFields().stream()
-        .filter(it -> it.tag() == TAG)
-        .flatMap(it -> StandardCharsets.UTF_8.decode(it.bytes().slice()).toString().lines())
+    return TaggedFields.lines(response.unknownTaggedFields(), TAG)
         .map(line -> line.split(" ", 3))
         .filter(it -> it.length == 3)
         .map(it -> new DiskUsage(it[2], it[0], usesIn(it[1]), syncsIn(it[1])))

@@ -5,7 +5,7 @@ import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.primitive.RawTaggedField;
-import java.nio.ByteBuffer;
+import io.barnabas.protocol.primitive.TaggedFields;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ public record RemoteStatus(Map<String, String> troubles, Map<String, Long> sizeB
     var request =
         new DescribeLogDirsRequest()
             .topics(topics)
-            .unknownTaggedFields(List.of(new RawTaggedField(TAG, ByteBuffer.allocate(0))));
+            .unknownTaggedFields(List.of(TaggedFields.empty(TAG)));
     return cluster
         .ask(broker, request, DescribeLogDirsResponse.class)
         .unknownTaggedFields()
@@ -48,7 +48,7 @@ public record RemoteStatus(Map<String, String> troubles, Map<String, Long> sizeB
         (topic, cause) ->
             lines.append("trouble " + topic + " " + cause.replaceAll("\\p{Cc}", " ") + "\n"));
     sizeBytes.forEach((partition, size) -> lines.append("size " + partition + " " + size + "\n"));
-    return new RawTaggedField(TAG, StandardCharsets.UTF_8.encode(lines.toString()));
+    return TaggedFields.ofText(TAG, lines.toString());
   }
 
   public static RemoteStatus decode(RawTaggedField field) {

@@ -5,8 +5,8 @@ import io.barnabas.environment.Shard;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.primitive.TaggedFields;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -63,7 +63,7 @@ public record SyncTimes(List<Directory> directories, List<String> calm) {
   }
 
   public static boolean areAskedIn(DescribeLogDirsRequest request) {
-    return request.unknownTaggedFields().stream().anyMatch(it -> it.tag() == TAG);
+    return TaggedFields.has(request.unknownTaggedFields(), TAG);
   }
 
   public DescribeLogDirsResponse response() {
@@ -74,8 +74,7 @@ public record SyncTimes(List<Directory> directories, List<String> calm) {
                 calm.stream().map(id -> CALM + id))
             .collect(Collectors.joining("\n"));
     return new DescribeLogDirsResponse()
-        .unknownTaggedFields(
-            List.of(new RawTaggedField(TAG, StandardCharsets.UTF_8.encode(lines))));
+        .unknownTaggedFields(List.of(TaggedFields.ofText(TAG, lines)));
   }
 
   /**
@@ -83,11 +82,7 @@ public record SyncTimes(List<Directory> directories, List<String> calm) {
    * directories.
    */
   public static SyncTimes in(DescribeLogDirsResponse response) {
-    List<String> lines =
-        response.unknownTaggedFields().stream()
-            .filter(it -> it.tag() == TAG)
-            .flatMap(it -> StandardCharsets.UTF_8.decode(it.bytes().slice()).toString().lines())
-            .toList();
+    List<String> lines = TaggedFields.lines(response.unknownTaggedFields(), TAG).toList();
     return new SyncTimes(
         lines.stream()
             .map(line -> line.split(" ", 4))

@@ -1,13 +1,12 @@
 package io.barnabas.console.figures;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.real.ProcessTasks;
 import io.barnabas.environment.task.Supervisor.Trouble;
 import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.primitive.TaggedFields;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +62,7 @@ public record TaskStatus(List<String> lines) {
 
   /** Empty for an ordinary DescribeCluster. */
   public static OptionalInt nodeAskedIn(DescribeClusterRequest request) {
-    return fieldIn(request.unknownTaggedFields())
+    return TaggedFields.find(request.unknownTaggedFields(), TAG)
         .filter(it -> it.remaining() == Integer.BYTES)
         .map(it -> OptionalInt.of(it.getInt()))
         .orElse(OptionalInt.empty());
@@ -71,17 +70,12 @@ public record TaskStatus(List<String> lines) {
 
   public DescribeClusterResponse response() {
     return new DescribeClusterResponse()
-        .unknownTaggedFields(
-            List.of(new RawTaggedField(TAG, UTF_8.encode(String.join("\n", lines)))));
+        .unknownTaggedFields(List.of(TaggedFields.ofText(TAG, String.join("\n", lines))));
   }
 
   /** Returns empty for responses from Kafka and from releases before 0.4.0. */
   public static Optional<TaskStatus> in(DescribeClusterResponse response) {
-    return fieldIn(response.unknownTaggedFields())
-        .map(it -> new TaskStatus(UTF_8.decode(it).toString().lines().toList()));
-  }
-
-  private static Optional<ByteBuffer> fieldIn(List<RawTaggedField> fields) {
-    return fields.stream().filter(it -> it.tag() == TAG).findFirst().map(it -> it.bytes().slice());
+    return TaggedFields.findText(response.unknownTaggedFields(), TAG)
+        .map(it -> new TaskStatus(it.lines().toList()));
   }
 }

@@ -1,14 +1,11 @@
 package io.barnabas.console.metrics;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.barnabas.client.Cluster;
 import io.barnabas.console.figures.BrokerFigures;
 import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
-import io.barnabas.protocol.primitive.RawTaggedField;
-import java.nio.ByteBuffer;
+import io.barnabas.protocol.primitive.TaggedFields;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,23 +21,18 @@ public final class MetricsText {
     var request =
         new DescribeLogDirsRequest()
             .topics(List.of())
-            .unknownTaggedFields(List.of(new RawTaggedField(TAG, ByteBuffer.allocate(0))));
-    return cluster
-        .ask(broker, request, DescribeLogDirsResponse.class)
-        .unknownTaggedFields()
-        .stream()
-        .filter(it -> it.tag() == TAG)
-        .map(it -> UTF_8.decode(it.bytes().slice()).toString())
-        .findFirst();
+            .unknownTaggedFields(List.of(TaggedFields.empty(TAG)));
+    var response = cluster.ask(broker, request, DescribeLogDirsResponse.class);
+    return TaggedFields.findText(response.unknownTaggedFields(), TAG);
   }
 
   public static boolean isAskedIn(DescribeLogDirsRequest request) {
-    return request.unknownTaggedFields().stream().anyMatch(it -> it.tag() == TAG);
+    return TaggedFields.has(request.unknownTaggedFields(), TAG);
   }
 
   public static DescribeLogDirsResponse response(BrokerFigures figures) {
     return new DescribeLogDirsResponse()
         .unknownTaggedFields(
-            List.of(new RawTaggedField(TAG, UTF_8.encode(PrometheusText.of(figures, List.of())))));
+            List.of(TaggedFields.ofText(TAG, PrometheusText.of(figures, List.of()))));
   }
 }

@@ -5,10 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.DescribeProducersRequest;
 import io.barnabas.protocol.message.DescribeProducersResponse;
-import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.primitive.TaggedFields;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,12 +40,11 @@ public record FailingClient(
   public static DescribeProducersRequest request(String topic) {
     return new DescribeProducersRequest()
         .topics(List.of(new DescribeProducersRequest.TopicRequest().name(topic)))
-        .unknownTaggedFields(List.of(new RawTaggedField(TAG, ByteBuffer.allocate(0))));
+        .unknownTaggedFields(List.of(TaggedFields.empty(TAG)));
   }
 
   public static boolean areAskedIn(DescribeProducersRequest request) {
-    return request.topics().size() == 1
-        && request.unknownTaggedFields().stream().anyMatch(it -> it.tag() == TAG);
+    return request.topics().size() == 1 && TaggedFields.has(request.unknownTaggedFields(), TAG);
   }
 
   public static DescribeProducersResponse response(List<FailingClient> clients) {
@@ -65,13 +63,11 @@ public record FailingClient(
                         .collect(Collectors.joining(" ")))
             .collect(Collectors.joining("\n"));
     return new DescribeProducersResponse()
-        .unknownTaggedFields(List.of(new RawTaggedField(TAG, UTF_8.encode(lines))));
+        .unknownTaggedFields(List.of(TaggedFields.ofText(TAG, lines)));
   }
 
   public static List<FailingClient> in(DescribeProducersResponse response) {
-    return response.unknownTaggedFields().stream()
-        .filter(it -> it.tag() == TAG)
-        .flatMap(it -> UTF_8.decode(it.bytes().slice()).toString().lines())
+    return TaggedFields.lines(response.unknownTaggedFields(), TAG)
         .map(
             line -> Stream.of(line.split(" ", -1)).map(it -> URLDecoder.decode(it, UTF_8)).toList())
         .map(

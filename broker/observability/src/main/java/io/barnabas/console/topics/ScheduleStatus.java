@@ -6,6 +6,7 @@ import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.primitive.MessageWriter;
 import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.primitive.TaggedFields;
 import io.barnabas.protocol.schedule.ScheduleDetailsRequest;
 import io.barnabas.protocol.schedule.ScheduleDetailsResponse;
 import io.barnabas.protocol.schedule.ScheduleStatusRequest;
@@ -59,7 +60,7 @@ public record ScheduleStatus(
     }
 
     public static Optional<Query> in(List<RawTaggedField> tags) {
-      return tagIn(tags, TAG)
+      return TaggedFields.find(tags, TAG)
           .filter(it -> it.remaining() >= BYTES)
           .map(it -> ScheduleStatusRequest.read(it, VERSION))
           .map(it -> new Query(it.fromMs(), Math.clamp(it.count(), 0, MAX_LISTED), it.offset()));
@@ -89,7 +90,7 @@ public record ScheduleStatus(
   }
 
   public static Optional<ScheduleStatus> in(List<RawTaggedField> tags) {
-    return tagIn(tags, TAG).map(ScheduleStatus::read);
+    return TaggedFields.find(tags, TAG).map(ScheduleStatus::read);
   }
 
   private static ScheduleStatus read(ByteBuffer bytes) {
@@ -108,20 +109,17 @@ public record ScheduleStatus(
   }
 
   public static Optional<ScheduleDetailsRequest> detailsAskedIn(List<RawTaggedField> tags) {
-    return tagIn(tags, DETAILS_TAG).map(it -> ScheduleDetailsRequest.read(it, VERSION));
+    return TaggedFields.find(tags, DETAILS_TAG).map(it -> ScheduleDetailsRequest.read(it, VERSION));
   }
 
   public static Optional<ScheduleDetailsResponse> detailsIn(List<RawTaggedField> tags) {
-    return tagIn(tags, DETAILS_TAG).map(it -> ScheduleDetailsResponse.read(it, VERSION));
+    return TaggedFields.find(tags, DETAILS_TAG)
+        .map(it -> ScheduleDetailsResponse.read(it, VERSION));
   }
 
   private static ByteBuffer bytesOf(Message message) {
     MessageWriter out = new MessageWriter();
     message.write(out, VERSION);
     return out.toOutbound().bytes();
-  }
-
-  private static Optional<ByteBuffer> tagIn(List<RawTaggedField> tags, int tag) {
-    return tags.stream().filter(it -> it.tag() == tag).map(it -> it.bytes().slice()).findFirst();
   }
 }

@@ -6,6 +6,7 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.metadata.PartitionRecord;
 import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.primitive.TaggedFields;
 import io.barnabas.protocol.primitive.Uuid;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -27,14 +28,11 @@ public record RestoredTopic(Uuid id, int epoch) {
   private static final byte RECOVERING = 1;
 
   public static boolean isIn(CreatableTopic topic) {
-    return topic.unknownTaggedFields().stream().anyMatch(it -> it.tag() == TAG);
+    return TaggedFields.has(topic.unknownTaggedFields(), TAG);
   }
 
   static Optional<RestoredTopic> in(CreatableTopic topic, ClusterImage image) {
-    return topic.unknownTaggedFields().stream()
-        .filter(it -> it.tag() == TAG)
-        .findFirst()
-        .map(it -> decode(it.bytes().slice(), image));
+    return TaggedFields.find(topic.unknownTaggedFields(), TAG).map(it -> decode(it, image));
   }
 
   private static RestoredTopic decode(ByteBuffer in, ClusterImage image) {
@@ -54,16 +52,14 @@ public record RestoredTopic(Uuid id, int epoch) {
    * Adds the tagged field, and also requests a {@link io.barnabas.metadata.image.RetentionHold}.
    */
   public CreatableTopic addTo(CreatableTopic topic, long restoredBytes) {
-    var size =
-        new RawTaggedField(SIZE_TAG, ByteBuffer.allocate(Long.BYTES).putLong(0, restoredBytes));
+    var size = TaggedFields.ofLong(SIZE_TAG, restoredBytes);
     return topic.unknownTaggedFields(List.of(addTo(topic).unknownTaggedFields().getFirst(), size));
   }
 
   static long restoredBytes(CreatableTopic topic) {
-    return topic.unknownTaggedFields().stream()
-        .filter(it -> it.tag() == SIZE_TAG && it.bytes().remaining() == Long.BYTES && isIn(topic))
-        .mapToLong(it -> it.bytes().slice().getLong())
-        .sum();
+    return isIn(topic)
+        ? TaggedFields.findLong(topic.unknownTaggedFields(), SIZE_TAG).orElse(0L)
+        : 0;
   }
 
   public CreatableTopic addTo(CreatableTopic topic) {

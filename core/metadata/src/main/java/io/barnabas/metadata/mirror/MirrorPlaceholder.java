@@ -3,8 +3,7 @@ package io.barnabas.metadata.mirror;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
-import io.barnabas.protocol.primitive.RawTaggedField;
-import java.nio.charset.StandardCharsets;
+import io.barnabas.protocol.primitive.TaggedFields;
 import java.util.List;
 import java.util.Map;
 
@@ -20,19 +19,14 @@ public final class MirrorPlaceholder {
   private MirrorPlaceholder() {}
 
   public static void mark(CreatableTopic topic, String link) {
-    topic.unknownTaggedFields(
-        List.of(new RawTaggedField(TAG, StandardCharsets.UTF_8.encode(link))));
+    topic.unknownTaggedFields(List.of(TaggedFields.ofText(TAG, link)));
   }
 
   /** Copies the mark, if any, from a CreateTopics request to the new topic's state entries. */
   public static void addTo(Map<String, String> stored, CreatableTopic topic, ClusterImage image) {
-    topic.unknownTaggedFields().stream()
-        .filter(it -> it.tag() == TAG)
-        .flatMap(
-            it ->
-                MirrorLink.of(image, StandardCharsets.UTF_8.decode(it.bytes().slice()).toString())
-                    .stream())
-        .forEach(it -> MirrorSchema.PLACEHOLDER.write(stored, it.name()));
+    TaggedFields.findText(topic.unknownTaggedFields(), TAG)
+        .flatMap(link -> MirrorLink.of(image, link))
+        .ifPresent(it -> MirrorSchema.PLACEHOLDER.write(stored, it.name()));
   }
 
   /** Whether a topic has the mark of a link, and has never been a mirror. */

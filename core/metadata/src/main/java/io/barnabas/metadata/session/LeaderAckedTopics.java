@@ -3,6 +3,7 @@ package io.barnabas.metadata.session;
 import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.primitive.TaggedFields;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -62,10 +63,8 @@ public final class LeaderAckedTopics {
   /** Tells by a topic's name whether the heartbeat may mean it. */
   static Predicate<String> in(BrokerHeartbeatRequest heartbeat) {
     BitSet bits =
-        heartbeat.unknownTaggedFields().stream()
-            .filter(it -> it.tag() == TAG)
-            .findFirst()
-            .map(it -> BitSet.valueOf(it.bytes().duplicate()))
+        TaggedFields.find(heartbeat.unknownTaggedFields(), TAG)
+            .map(BitSet::valueOf)
             .orElseGet(BitSet::new);
     return topic -> bits.get(bitOf(topic));
   }

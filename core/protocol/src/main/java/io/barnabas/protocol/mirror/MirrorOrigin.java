@@ -2,6 +2,7 @@ package io.barnabas.protocol.mirror;
 
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.primitive.TaggedFields;
 import io.barnabas.protocol.primitive.Uuid;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -17,14 +18,12 @@ public record MirrorOrigin(String link, Uuid sourceTopicId) {
   private static final int TAG = 10_001;
 
   public static boolean isIn(CreatableTopic topic) {
-    return topic.unknownTaggedFields().stream().anyMatch(it -> it.tag() == TAG);
+    return TaggedFields.has(topic.unknownTaggedFields(), TAG);
   }
 
   public static Optional<MirrorOrigin> in(CreatableTopic topic) {
-    return topic.unknownTaggedFields().stream()
-        .filter(it -> it.tag() == TAG)
-        .findFirst()
-        .map(it -> SizedFields.decode(it.bytes(), 0, MirrorCodec::readMirrorOrigin));
+    return TaggedFields.find(topic.unknownTaggedFields(), TAG)
+        .map(it -> SizedFields.decode(it, 0, MirrorCodec::readMirrorOrigin));
   }
 
   public CreatableTopic addTo(CreatableTopic topic) {

@@ -10,7 +10,7 @@ import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
-import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.primitive.TaggedFields;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
@@ -180,17 +180,14 @@ public final class MirrorWire {
   /** Adds to a command's response the metadata offset at which its effect is visible. */
   public static void noteOffset(IncrementalAlterConfigsResponse response, long offset) {
     if (response.responses().stream().anyMatch(it -> it.resourceType() == RESOURCE_TYPE)) {
-      response.unknownTaggedFields(
-          List.of(new RawTaggedField(OFFSET_TAG, ByteBuffer.allocate(8).putLong(0, offset))));
+      response.unknownTaggedFields(List.of(TaggedFields.ofLong(OFFSET_TAG, offset)));
     }
   }
 
   /** Returns the offset added by {@link #noteOffset}, or -1. */
   public static long offsetIn(IncrementalAlterConfigsResponse response) {
-    return response.unknownTaggedFields().stream()
-        .filter(it -> it.tag() == OFFSET_TAG)
-        .map(it -> SizedFields.decode(it.bytes(), 0, SizedFields::readLong))
-        .findAny()
+    return TaggedFields.find(response.unknownTaggedFields(), OFFSET_TAG)
+        .map(it -> SizedFields.decode(it, 0, SizedFields::readLong))
         .orElse(-1L);
   }
 

@@ -27,6 +27,7 @@ import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeSh
 import io.barnabas.protocol.message.ShareGroupDescribeRequest;
 import io.barnabas.protocol.message.ShareGroupDescribeResponse;
 import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.primitive.TaggedFields;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,8 +50,7 @@ public final class ShareGroupReader {
 
   private static final int MAX_PARTITIONS = 10_000;
   private static final int UNKNOWN = -1;
-  private static final RawTaggedField OF_CONSOLE =
-      new RawTaggedField(ShareDeliveries.TAG, ByteBuffer.allocate(0));
+  private static final RawTaggedField OF_CONSOLE = TaggedFields.empty(ShareDeliveries.TAG);
 
   private final Cluster cluster;
 
@@ -111,8 +111,7 @@ public final class ShareGroupReader {
     if (offset < state.startOffset()) {
       return Optional.of(ShareRecord.FINISHED);
     }
-    var asked =
-        new RawTaggedField(ShareRecord.TAG, ByteBuffer.allocate(Long.BYTES).putLong(0, offset));
+    var asked = TaggedFields.ofLong(ShareRecord.TAG, offset);
     ByteBuffer field =
         askLeaders(group, Set.of(partition), List.of(OF_CONSOLE, asked)).get(partition);
     return Optional.of(field == null ? ShareRecord.UNKNOWN : ShareRecord.of(field));

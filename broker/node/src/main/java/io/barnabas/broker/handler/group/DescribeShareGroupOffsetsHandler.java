@@ -32,6 +32,7 @@ import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeSh
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponsePartition;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseTopic;
 import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.primitive.TaggedFields;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -174,13 +175,13 @@ public record DescribeShareGroupOffsetsHandler(
     if (led.isEmpty() || !isOfConsole(call)) {
       return CompletableFuture.completedStage(List.of());
     }
-    for (RawTaggedField field : call.request().unknownTaggedFields()) {
-      if (field.tag() == ShareRecord.TAG && field.bytes().remaining() == Long.BYTES) {
-        return led.get()
-            .record(call.shard(), target, field.bytes().duplicate().getLong())
-            .thenApply(it -> List.of(new RawTaggedField(ShareRecord.TAG, it.toBytes())))
-            .exceptionally(recovery(_ -> List.of()));
-      }
+    Optional<Long> offset =
+        TaggedFields.findLong(call.request().unknownTaggedFields(), ShareRecord.TAG);
+    if (offset.isPresent()) {
+      return led.get()
+          .record(call.shard(), target, offset.get())
+          .thenApply(it -> List.of(new RawTaggedField(ShareRecord.TAG, it.toBytes())))
+          .exceptionally(recovery(_ -> List.of()));
     }
     return led.get()
         .deliveries(call.shard(), target)
@@ -189,8 +190,7 @@ public record DescribeShareGroupOffsetsHandler(
   }
 
   private static boolean isOfConsole(Call<DescribeShareGroupOffsetsRequest> call) {
-    return call.request().unknownTaggedFields().stream()
-        .anyMatch(it -> it.tag() == ShareDeliveries.TAG);
+    return TaggedFields.has(call.request().unknownTaggedFields(), ShareDeliveries.TAG);
   }
 
   /**

@@ -1,7 +1,7 @@
 package io.barnabas.coordinator.share.state;
 
 import io.barnabas.protocol.primitive.RawTaggedField;
-import java.nio.ByteBuffer;
+import io.barnabas.protocol.primitive.TaggedFields;
 import java.util.List;
 
 /**
@@ -26,20 +26,13 @@ public record StateBatch(
   /** Builds a batch from the fields common to requests, responses and records. */
   public static StateBatch of(
       long first, long last, byte state, short deliveryCount, List<RawTaggedField> tagged) {
-    long dueMs = 0;
-    for (RawTaggedField field : tagged) {
-      if (field.tag() == DUE_TAG && field.bytes().remaining() == Long.BYTES) {
-        dueMs = field.bytes().getLong(field.bytes().position());
-      }
-    }
+    long dueMs = TaggedFields.findLong(tagged, DUE_TAG).orElse(0L);
     return new StateBatch(first, last, state, deliveryCount, dueMs);
   }
 
   /** Carries the due time, for which Kafka's formats have no field. */
   public List<RawTaggedField> taggedFields() {
-    return dueMs == 0
-        ? List.of()
-        : List.of(new RawTaggedField(DUE_TAG, ByteBuffer.allocate(Long.BYTES).putLong(0, dueMs)));
+    return dueMs == 0 ? List.of() : List.of(TaggedFields.ofLong(DUE_TAG, dueMs));
   }
 
   public StateBatch between(long first, long last) {

@@ -5,8 +5,7 @@ import io.barnabas.protocol.coordinator.ShareSnapshotKey;
 import io.barnabas.protocol.coordinator.ShareSnapshotValue;
 import io.barnabas.protocol.coordinator.ShareUpdateKey;
 import io.barnabas.protocol.coordinator.ShareUpdateValue;
-import io.barnabas.protocol.primitive.RawTaggedField;
-import java.nio.ByteBuffer;
+import io.barnabas.protocol.primitive.TaggedFields;
 import java.util.List;
 
 /**
@@ -40,11 +39,7 @@ record StoredState(
         value.writeTimestamp(),
         offset,
         0,
-        value.unknownTaggedFields().stream()
-            .filter(it -> it.tag() == FIRST_OFFSET_TAG && it.bytes().remaining() == Long.BYTES)
-            .mapToLong(it -> it.bytes().slice().getLong())
-            .findAny()
-            .orElse(-1));
+        TaggedFields.findLong(value.unknownTaggedFields(), FIRST_OFFSET_TAG).orElse(-1L));
   }
 
   /**
@@ -77,9 +72,7 @@ record StoredState(
       long nowMs,
       long firstOffset) {
     ShareProgress progress = state.progress();
-    var tag =
-        new RawTaggedField(
-            FIRST_OFFSET_TAG, ByteBuffer.allocate(Long.BYTES).putLong(0, firstOffset));
+    var tag = TaggedFields.ofLong(FIRST_OFFSET_TAG, firstOffset);
     return CoordinatorRecord.of(
         snapshotKey(key),
         new ShareSnapshotValue()

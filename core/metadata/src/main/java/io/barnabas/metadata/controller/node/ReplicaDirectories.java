@@ -19,8 +19,8 @@ import io.barnabas.protocol.message.AssignReplicasToDirsResponse.TopicData;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.metadata.BrokerRegistrationChangeRecord;
 import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.primitive.TaggedFields;
 import io.barnabas.protocol.primitive.Uuid;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,7 +54,7 @@ public final class ReplicaDirectories {
           case MINIMUM -> 1;
           case ONE -> 2;
         };
-    return new RawTaggedField(FIRST_IF_SPARE_TAG + offset, ByteBuffer.allocate(0));
+    return TaggedFields.empty(FIRST_IF_SPARE_TAG + offset);
   }
 
   /** Decides AssignReplicasToDirs; errors are given partition by partition. */
@@ -104,7 +104,7 @@ public final class ReplicaDirectories {
       return ErrorCode.NOT_LEADER_OR_FOLLOWER;
     }
     for (Remainder remainder : Remainder.values()) {
-      if (wanted.unknownTaggedFields().stream().anyMatch(it -> it.tag() == ifSpare(remainder).tag())
+      if (TaggedFields.has(wanted.unknownTaggedFields(), ifSpare(remainder).tag())
           && !elections.canSpare(topic, number, broker.id(), _ -> true, remainder)) {
         return ErrorCode.NOT_ENOUGH_REPLICAS;
       }
