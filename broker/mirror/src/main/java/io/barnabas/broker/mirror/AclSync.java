@@ -16,7 +16,6 @@ import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.message.CreateAclsRequest;
-import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
 import io.barnabas.protocol.message.DeleteAclsRequest;
 import io.barnabas.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
 import io.barnabas.protocol.message.DescribeAclsRequest;
@@ -223,20 +222,7 @@ final class AclSync {
   }
 
   static CreateAclsRequest creation(List<Acl> acls) {
-    return new CreateAclsRequest()
-        .creations(
-            acls.stream()
-                .map(
-                    it ->
-                        new AclCreation()
-                            .resourceType(it.resource().type().id())
-                            .resourceName(it.resource().name())
-                            .resourcePatternType(it.resource().kindId())
-                            .principal(it.principal().toString())
-                            .host(it.host().text())
-                            .operation(it.operation().id())
-                            .permissionType(it.permissionId()))
-                .toList());
+    return new CreateAclsRequest().creations(acls.stream().map(Acl::toCreation).toList());
   }
 
   private CompletionStage<Void> create(List<Acl> acls) {

@@ -1,6 +1,8 @@
 package io.barnabas.metadata.acl;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
 import io.barnabas.protocol.metadata.AccessControlEntryRecord;
 import io.barnabas.protocol.primitive.Uuid;
 
@@ -36,6 +38,19 @@ public record Acl(
   /** Whether it is about this very operation, or all. */
   boolean names(Operation wanted) {
     return operation == wanted || operation == Operation.ALL;
+  }
+
+  /** The entry of a CreateAcls request. */
+  @Internal
+  public AclCreation toCreation() {
+    return new AclCreation()
+        .resourceType(resource.type().id())
+        .resourceName(resource.name())
+        .resourcePatternType(resource.kindId())
+        .principal(principal.toString())
+        .host(host.text())
+        .operation(operation.id())
+        .permissionType(permissionId());
   }
 
   /** The record that keeps it under an id. */

@@ -16,9 +16,7 @@ import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.admin.ReassignmentAdmin;
 import io.barnabas.client.admin.TopicAdmin;
-import io.barnabas.metadata.acl.Acl;
 import io.barnabas.metadata.acl.SchemasClaim;
-import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.registry.store.SchemasPartition.Route;
 import java.util.ArrayList;
@@ -79,18 +77,7 @@ final class SchemasTopic {
   }
 
   void claim() {
-    Acl acl = SchemasClaim.ACL;
-    new AclAdmin(cluster)
-        .create(
-            List.of(
-                new AclCreation()
-                    .resourceType(acl.resource().type().id())
-                    .resourceName(acl.resource().name())
-                    .resourcePatternType(acl.resource().kindId())
-                    .principal(acl.principal().toString())
-                    .host(acl.host().text())
-                    .operation(acl.operation().id())
-                    .permissionType(acl.permissionId())));
+    new AclAdmin(cluster).create(List.of(SchemasClaim.ACL.toCreation()));
     log.info("From now on, a write to {} needs an ACL that names this topic", TOPIC);
   }
 
