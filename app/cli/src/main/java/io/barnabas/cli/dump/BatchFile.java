@@ -26,9 +26,6 @@ final class BatchFile implements Closeable {
     this.endPosition = Math.min(channel.size(), maxBytes);
   }
 
-  /** A batch and where in the file it begins. */
-  record Located(long position, RecordBatch batch) {}
-
   /**
    * Opens a log file.
    *
@@ -49,7 +46,7 @@ final class BatchFile implements Closeable {
    *
    * @throws ClientException if it is larger than this process can hold
    */
-  @Nullable Located next() throws IOException {
+  @Nullable RecordBatch next() throws IOException {
     long left = endPosition - position;
     if (left < RecordBatch.MIN_HEADER_BYTES) {
       return null;
@@ -65,9 +62,9 @@ final class BatchFile implements Closeable {
                   + " try with KAFKA_HEAP_OPTS=-Xmx4g")
               .formatted(file, position, sizeBytes));
     }
-    Located located = new Located(position, RecordBatch.at(read(position, sizeBytes), 0));
+    RecordBatch batch = RecordBatch.at(read(position, sizeBytes), 0);
     position += sizeBytes;
-    return located;
+    return batch;
   }
 
   private static int minSizeBytes(RecordBatch head) {
@@ -79,7 +76,7 @@ final class BatchFile implements Closeable {
   }
 
   /** The batch at a position, null if there is no whole one. */
-  @Nullable Located at(long batchPosition) throws IOException {
+  @Nullable RecordBatch at(long batchPosition) throws IOException {
     if (batchPosition < 0) {
       return null;
     }

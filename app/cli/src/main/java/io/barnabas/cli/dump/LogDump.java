@@ -79,8 +79,8 @@ final class LogDump {
 
   private void printWhole(Path file, BatchFile batches, long start) throws IOException {
     position = start;
-    for (BatchFile.Located next = batches.at(start); next != null; next = batches.next()) {
-      print(file, next.batch());
+    for (RecordBatch next = batches.at(start); next != null; next = batches.next()) {
+      print(file, next);
     }
   }
 
@@ -93,10 +93,10 @@ final class LogDump {
       }
       try (BatchFile batches =
           BatchFile.open(append.file(), append.position() + append.sizeBytes())) {
-        BatchFile.Located next = batches.at(append.position());
-        while (next != null && nextOffset < end && next.batch().isCrcValid()) {
-          if (next.batch().baseOffset() >= nextOffset && next.batch().nextOffset() <= end) {
-            print(append.file(), next.batch());
+        RecordBatch next = batches.at(append.position());
+        while (next != null && nextOffset < end && next.isCrcValid()) {
+          if (next.baseOffset() >= nextOffset && next.nextOffset() <= end) {
+            print(append.file(), next);
           }
           next = batches.next();
         }

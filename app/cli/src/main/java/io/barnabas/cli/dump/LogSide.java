@@ -17,11 +17,10 @@ final class LogSide {
   /** The complaint if no batch at that position ends with the offset; else null. */
   @Nullable String checkPosition(long offset, int position) throws IOException {
     String claim = "offset %d is said to be at %d, where the log has ";
-    BatchFile.Located located = batches.at(position);
-    if (located == null) {
+    RecordBatch batch = batches.at(position);
+    if (batch == null) {
       return (claim + "no batch").formatted(offset, position);
     }
-    RecordBatch batch = located.batch();
     long found = batch.magic() >= RecordBatch.MAGIC_V2 ? batch.lastOffset() : batch.baseOffset();
     return found == offset ? null : (claim + "offset %d").formatted(offset, position, found);
   }
@@ -29,12 +28,12 @@ final class LogSide {
   /** The complaint if that is not the largest timestamp up to the offset. Offsets must ascend. */
   @Nullable String checkTime(long offset, long timestampMs) throws IOException {
     while (lastOffset < offset) {
-      BatchFile.Located located = batches.next();
-      if (located == null) {
+      RecordBatch batch = batches.next();
+      if (batch == null) {
         break;
       }
-      largestMs = Math.max(largestMs, located.batch().maxTimestamp());
-      lastOffset = located.batch().nextOffset() - 1;
+      largestMs = Math.max(largestMs, batch.maxTimestamp());
+      lastOffset = batch.nextOffset() - 1;
     }
     return largestMs == timestampMs
         ? null
