@@ -19,10 +19,6 @@ import java.util.Objects;
  * @param kind of the programs that use it; empty for all
  */
 record Jar(String path, String sha256, String kind) {
-  Jar(String path, String sha256) {
-    this(path, sha256, "");
-  }
-
   boolean isFor(String programs) {
     return kind.isEmpty() || kind.equals(programs);
   }

@@ -36,7 +36,8 @@ class JarFolderTest {
   private static final Jar HELLO =
       new Jar(
           "org/example/hello/1/hello-1.jar",
-          "2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824");
+          "2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824",
+          "");
 
   @TempDir Path temporary;
   private final Map<String, String> remote = new HashMap<>();

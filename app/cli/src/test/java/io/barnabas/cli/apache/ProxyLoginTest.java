@@ -43,7 +43,8 @@ import picocli.CommandLine.Command;
 class ProxyLoginTest {
   private static final String LOGIN = Base64.getEncoder().encodeToString("me:p@ss".getBytes(UTF_8));
   private static final Jar HELLO =
-      new Jar("hello-1.jar", "2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824");
+      new Jar(
+          "hello-1.jar", "2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824", "");
 
   private final List<String> admitted = new CopyOnWriteArrayList<>();
   @AutoClose private ServerSocket proxy;

@@ -11,10 +11,6 @@ import java.util.List;
  */
 public record PartitionLoad(
     String topic, int partition, List<Integer> replicas, long bytes, long bytesPerSecond) {
-  PartitionLoad on(List<Integer> others) {
-    return new PartitionLoad(topic, partition, List.copyOf(others), bytes, bytesPerSecond);
-  }
-
   @Override
   public String toString() {
     return topic + "-" + partition;

@@ -28,10 +28,15 @@ class BalanceTest {
         .toList();
   }
 
+  private static PartitionLoad on(PartitionLoad load, List<Integer> replicas) {
+    return new PartitionLoad(
+        load.topic(), load.partition(), replicas, load.bytes(), load.bytesPerSecond());
+  }
+
   private static List<PartitionLoad> after(List<PartitionLoad> before, List<Move> moves) {
     Map<String, PartitionLoad> all = new HashMap<>();
     before.forEach(it -> all.put(it.toString(), it));
-    moves.forEach(it -> all.put(it.partition().toString(), it.partition().on(it.replicas())));
+    moves.forEach(it -> all.put(it.partition().toString(), on(it.partition(), it.replicas())));
     return List.copyOf(all.values());
   }
 
@@ -211,7 +216,7 @@ class BalanceTest {
                   allRacks,
                   racks(staying, it)
                       + it.replicas().stream().filter(layout.leaving()::contains).count());
-      assertThat(reach.applyAsLong(before.on(move.replicas())))
+      assertThat(reach.applyAsLong(on(before, move.replicas())))
           .isGreaterThanOrEqualTo(reach.applyAsLong(before));
     }
     assertThat(added.keySet()).noneMatch(layout.leaving()::contains);

@@ -7,7 +7,6 @@ import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.message.Payload;
 import io.barnabas.console.schema.Decoded;
 import io.barnabas.console.schema.Decoding;
-import io.barnabas.console.schema.ValueDecoder;
 import io.barnabas.console.web.Json;
 import io.barnabas.console.web.JsonPath;
 import io.barnabas.record.RecordHeader;
@@ -28,15 +27,6 @@ final class MessageRow implements Row {
   private final Map<Column, Optional<Object>> columns = new EnumMap<>(Column.class);
   private final Map<Column, Optional<JsonNode>> documents = new EnumMap<>(Column.class);
   private final Map<Column, Decoded> decodings = new EnumMap<>(Column.class);
-
-  /**
-   * A row of one message.
-   *
-   * @param decoder of the topic's values, null if they need none
-   */
-  MessageRow(ConsumerRecord<ByteBuffer, ByteBuffer> message, @Nullable ValueDecoder decoder) {
-    this(message, Decoding.by(decoder), new QueryWarnings());
-  }
 
   MessageRow(
       ConsumerRecord<ByteBuffer, ByteBuffer> message, Decoding decoding, QueryWarnings caveats) {

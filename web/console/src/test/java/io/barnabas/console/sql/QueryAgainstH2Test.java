@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.message.ScanRange;
+import io.barnabas.console.schema.Decoding;
 import io.barnabas.record.RecordHeader;
 import io.barnabas.record.TimestampType;
 import java.math.BigDecimal;
@@ -251,7 +252,7 @@ class QueryAgainstH2Test {
                 it.offset() >= range.from()
                     && it.offset() < range.to()
                     && it.timestampMs() >= range.sinceMs())
-        .map(it -> new MessageRow(it, null))
+        .map(it -> new MessageRow(it, Decoding.by(null), new QueryWarnings()))
         .filter(row -> Evaluation.holds(query.where(), row))
         .forEach(result::add);
     return result.rows().stream().map(row -> lineOf(query, row)).toList();

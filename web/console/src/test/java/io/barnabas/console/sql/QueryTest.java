@@ -52,7 +52,7 @@ class QueryTest {
     Query query = QueryParser.parse(text, ZoneOffset.UTC);
     Result result = Result.of(query);
     for (int i = 0; i < ORDERS.length; i++) {
-      MessageRow row = new MessageRow(message(i), null);
+      MessageRow row = new MessageRow(message(i), Decoding.by(null), new QueryWarnings());
       if (Evaluation.holds(query.where(), row)) {
         result.add(row);
       }
@@ -302,7 +302,8 @@ class QueryTest {
                             null,
                             List.of(),
                             -1),
-                        null));
+                        Decoding.by(null),
+                        new QueryWarnings()));
               }
             });
     assertThat(refused).hasMessageContaining("more than 10,000 groups");
