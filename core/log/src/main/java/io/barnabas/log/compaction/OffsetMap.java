@@ -81,14 +81,6 @@ final class OffsetMap implements Survivors {
     }
   }
 
-  /** Notes that a key is at an offset above all before; false if it is new and there is no room. */
-  boolean put(ByteBuffer key, long offset) {
-    beginHash();
-    digest.update(key.duplicate());
-    finishHash();
-    return put(hash.getLong(0), hash.getLong(Long.BYTES), offset);
-  }
-
   /**
    * Hashes a record's key for {@link #putStaged}, which follows at once if it is the last that can
    * be staged. Keys are put together so that their cache misses overlap.
@@ -148,12 +140,10 @@ final class OffsetMap implements Survivors {
     return true;
   }
 
-  /** The latest offset of a key, or {@link #NONE}. */
-  long find(ByteBuffer key) {
-    beginHash();
-    digest.update(key.duplicate());
-    finishHash();
-    return findHash();
+  /** The latest offset of a record's key, or {@link #NONE}. */
+  long find(RecordScanner record) {
+    hashKey(record);
+    return table[slotOf(hash.getLong(0), hash.getLong(Long.BYTES)) + 2];
   }
 
   /** Whether the map has a later offset for the key of a batch's record. */
@@ -162,8 +152,7 @@ final class OffsetMap implements Survivors {
     if (!batch.isLegacy() && isTracked(offset)) {
       return replaced.get((int) (offset - firstOffset));
     }
-    hashKey(record);
-    return offset < findHash();
+    return offset < find(record);
   }
 
   /** Whether the header alone shows that all records of a batch are replaced. */
@@ -197,27 +186,15 @@ final class OffsetMap implements Survivors {
   }
 
   private void hashKey(RecordScanner record) {
-    beginHash();
-    record.copyKey(digest::update);
-    finishHash();
-  }
-
-  /** A malformed batch may have left a part of a key behind. */
-  private void beginHash() {
+    // A malformed batch may have left a part of a key behind.
     digest.reset();
     digest.update(salt);
-  }
-
-  private void finishHash() {
+    record.copyKey(digest::update);
     try {
       digest.digest(hash.array(), 0, hash.capacity());
     } catch (DigestException e) {
       throw new IllegalStateException("MD5 has 16 bytes", e);
     }
-  }
-
-  private long findHash() {
-    return table[slotOf(hash.getLong(0), hash.getLong(Long.BYTES)) + 2];
   }
 
   private int homeOf(long high) {

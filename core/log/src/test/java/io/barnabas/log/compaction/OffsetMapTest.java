@@ -17,6 +17,25 @@ class OffsetMapTest {
     return StandardCharsets.UTF_8.encode("key-" + number);
   }
 
+  private static RecordBatch batchOf(int number, long offset) {
+    RecordBatchBuilder builder = new RecordBatchBuilder().baseOffset(offset);
+    builder.add(0, key(number), null);
+    return RecordBatch.at(builder.build(), 0);
+  }
+
+  /** Returns whether the map had room for the key. */
+  private static boolean put(OffsetMap map, int number, long offset) {
+    StoredRecords.forEach(batchOf(number, offset), (record, _) -> map.stage(record));
+    map.putStaged();
+    return !map.isFull();
+  }
+
+  private static long find(OffsetMap map, int number) {
+    long[] found = new long[1];
+    StoredRecords.forEach(batchOf(number, 0), (record, _) -> found[0] = map.find(record));
+    return found[0];
+  }
+
   @Test
   void itKnowsTheLatestOffsetOfEachKey() {
     Random chance = new Random(5);
@@ -24,11 +43,11 @@ class OffsetMapTest {
     Map<Integer, Long> expected = new HashMap<>();
     for (long offset = 0; offset < 5_000; offset++) {
       int number = chance.nextInt(600);
-      assertThat(map.put(key(number), offset)).isTrue();
+      assertThat(put(map, number, offset)).isTrue();
       expected.put(number, offset);
     }
-    expected.forEach((number, offset) -> assertThat(map.find(key(number))).isEqualTo(offset));
-    assertThat(map.find(key(600))).isEqualTo(OffsetMap.NONE);
+    expected.forEach((number, offset) -> assertThat(find(map, number)).isEqualTo(offset));
+    assertThat(find(map, 600)).isEqualTo(OffsetMap.NONE);
     assertThat(map.size()).isEqualTo(expected.size());
     assertThat(map.latestOffset()).isEqualTo(4_999);
   }
@@ -37,11 +56,11 @@ class OffsetMapTest {
   void itTakesKnownKeysWhenItIsFullAndNoOthers() {
     OffsetMap map = new OffsetMap(10, 0.5, 1, 2);
     for (int number = 0; number < 5; number++) {
-      assertThat(map.put(key(number), number)).isTrue();
+      assertThat(put(map, number, number)).isTrue();
     }
-    assertThat(map.put(key(5), 5)).isFalse();
-    assertThat(map.put(key(0), 6)).isTrue();
-    assertThat(map.find(key(0))).isEqualTo(6);
+    assertThat(put(map, 0, 6)).isTrue();
+    assertThat(put(map, 5, 7)).isFalse();
+    assertThat(find(map, 0)).isEqualTo(6);
     assertThat(map.latestOffset()).isEqualTo(6);
   }
 
@@ -80,8 +99,8 @@ class OffsetMapTest {
   @Test
   void theSmallestMapHoldsAKey() {
     OffsetMap map = new OffsetMap(0, 0.1, 1, 2);
-    assertThat(map.put(key(1), 3)).isTrue();
-    assertThat(map.put(key(2), 4)).isFalse();
-    assertThat(map.find(key(2))).isEqualTo(OffsetMap.NONE);
+    assertThat(put(map, 1, 3)).isTrue();
+    assertThat(put(map, 2, 4)).isFalse();
+    assertThat(find(map, 2)).isEqualTo(OffsetMap.NONE);
   }
 }
