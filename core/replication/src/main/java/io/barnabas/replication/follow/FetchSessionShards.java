@@ -1,5 +1,6 @@
 package io.barnabas.replication.follow;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.channel.ClientFetchSession;
@@ -117,6 +118,11 @@ final class FetchSessionShards {
     changing.clear();
   }
 
+  /** After a failed fetch, the leader has had time to gather records. */
+  void onFailure() {
+    busyPartitions = 0;
+  }
+
   /** Completes when the session has the changes that shards have announced. */
   CompletionStage<?> collectChanges() {
     long sent = requests;
@@ -153,10 +159,11 @@ final class FetchSessionShards {
     List<CompletionStage<?>> answers = new ArrayList<>(parts.size());
     parts.forEach(
         (owner, part) -> {
-          Runnable release = () -> Stages.tell(owner.shard(), shard, loan::giveBack);
-          answers.add(ask(owner, () -> owner.take(delivery, part, release), loan::giveBack));
+          Runnable release = () -> loan.giveBack(owner.shard());
+          answers.add(
+              ask(owner, () -> owner.take(delivery, part, release), () -> loan.giveBack(shard)));
         });
-    loan.giveBack();
+    loan.giveBack(shard);
     return all(answers);
   }
 
@@ -208,19 +215,19 @@ final class FetchSessionShards {
     }
   }
 
-  /** Reference-counts a response's memory, and releases it when all shards have written. */
-  private static final class Loan {
+  /** Reference-counts a response's memory. Only the last shard to have written sends a message. */
+  private final class Loan {
     private final Runnable release;
-    private int users;
+    private final AtomicInteger users;
 
     Loan(Runnable release, int users) {
       this.release = release;
-      this.users = users;
+      this.users = new AtomicInteger(users);
     }
 
-    void giveBack() {
-      if (--users == 0) {
-        release.run();
+    void giveBack(Shard user) {
+      if (users.decrementAndGet() == 0) {
+        Stages.tell(user, shard, release);
       }
     }
   }

@@ -151,6 +151,7 @@ final class LeaderFetcher {
 
   private void fail(Throwable failure) {
     awaitsAnswer = false;
+    served.onFailure();
     session.replace();
     run.completeExceptionally(failure);
   }
