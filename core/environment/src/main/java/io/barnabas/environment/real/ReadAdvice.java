@@ -2,10 +2,10 @@ package io.barnabas.environment.real;
 
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,39 +17,33 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadAdvice {
   private static final int WILL_NEED = 3; // on Linux, macOS and the BSDs
-  private static final List<Integer> PAGE_SIZES = List.of(4 << 10, 16 << 10, 64 << 10);
-  private static final @Nullable MethodHandle MADVISE = madvise();
+  private static final @Nullable MethodHandle PAGE_SIZE = find("getpagesize");
+  private static final @Nullable MethodHandle MADVISE =
+      find("madvise", ValueLayout.ADDRESS, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT);
 
   private ReadAdvice() {}
 
-  @SuppressWarnings("restricted") // the signature is that of madvise(2)
-  private static @Nullable MethodHandle madvise() {
+  @SuppressWarnings("restricted") // the signatures match the man pages
+  private static @Nullable MethodHandle find(String name, MemoryLayout... parameters) {
     Linker linker = Linker.nativeLinker();
-    FunctionDescriptor signature =
-        FunctionDescriptor.of(
-            ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT);
+    FunctionDescriptor signature = FunctionDescriptor.of(ValueLayout.JAVA_INT, parameters);
     return linker
         .defaultLookup()
-        .find("madvise")
+        .find(name)
         .map(address -> linker.downcallHandle(address, signature))
         .orElse(null);
   }
 
-  /** Has a mapped part of a file read; where the system can't be told so it does as it likes. */
-  static void willNeed(MemorySegment mapped) {
-    MethodHandle madvise = MADVISE;
-    if (madvise == null) {
-      return;
+  /** Starts reading a mapped part of a file. Returns false if the system has refused the advice. */
+  static boolean willNeed(MemorySegment mapped) {
+    if (MADVISE == null || PAGE_SIZE == null) {
+      return false;
     }
     try {
       // The call refuses an address within a page. A mapping begins with a whole one.
-      for (int pageBytes : PAGE_SIZES) {
-        long skipped = mapped.address() % pageBytes;
-        MemorySegment page = MemorySegment.ofAddress(mapped.address() - skipped);
-        if ((int) madvise.invokeExact(page, skipped + mapped.byteSize(), WILL_NEED) == 0) {
-          return;
-        }
-      }
+      long skipped = mapped.address() % (int) PAGE_SIZE.invokeExact();
+      MemorySegment page = MemorySegment.ofAddress(mapped.address() - skipped);
+      return (int) MADVISE.invokeExact(page, skipped + mapped.byteSize(), WILL_NEED) == 0;
     } catch (Throwable e) {
       throw new IllegalStateException("madvise can't be called", e);
     }
