@@ -402,7 +402,7 @@ public final class Backup {
             image ->
                 metadata
                     .save(image, generation, number, before)
-                    .thenApply(copy -> cut.point(image, generation, number, copy, before)));
+                    .thenApply(copy -> cut.point(image, generation, copy, before)));
   }
 
   private void onPoint(RestorePoint point) {

@@ -71,6 +71,7 @@ final class RestorePointCoordinator {
 
   private final Map<SavedLog.Key, Outcome> outcomes = new HashMap<>();
   private final Map<TopicPartition, List<Long>> commits = new HashMap<>();
+  private long number;
   private long id;
   private long timeMs;
 
@@ -103,14 +104,15 @@ final class RestorePointCoordinator {
    *
    * @param clock supplies the timestamp of the cut
    */
-  CompletionStage<ClusterImage> run(long number, LongSupplier clock) {
-    return take(Step.PREPARE, 0)
+  CompletionStage<ClusterImage> run(long pointNumber, LongSupplier clock) {
+    number = pointNumber;
+    return take(Step.PREPARE)
         .thenCompose(_ -> cut(ATTEMPTS, clock))
         .thenCompose(
             _ -> {
               gather();
               return image()
-                  .thenCombine(take(Step.SAVE, number).thenRun(this::gather), (image, _) -> image);
+                  .thenCombine(take(Step.SAVE).thenRun(this::gather), (image, _) -> image);
             });
   }
 
@@ -118,7 +120,7 @@ final class RestorePointCoordinator {
     id = home.randomness().nextLong();
     timeMs = clock.getAsLong();
     return Stages.each(
-            home, List.of(Step.HOLD, Step.GROUPS, Step.RECORDS, Step.RELEASE), 1, it -> take(it, 0))
+            home, List.of(Step.HOLD, Step.GROUPS, Step.RECORDS, Step.RELEASE), 1, this::take)
         .thenCompose(
             _ ->
                 attempts == 1 || members.values().stream().allMatch(Response::isDone)
@@ -126,10 +128,10 @@ final class RestorePointCoordinator {
                     : Stages.after(home, RETRY_MS).thenCompose(_ -> cut(attempts - 1, clock)));
   }
 
-  private CompletionStage<Void> take(Step step, long value) {
+  private CompletionStage<Void> take(Step step) {
     String text = step == Step.SAVE && requests.needListing() ? Request.LIST_ALL : "";
     return Stages.all(
-        List.copyOf(members.keySet()), it -> take(it, new Request(step, id, value, text)));
+        List.copyOf(members.keySet()), it -> take(it, new Request(step, id, number, text)));
   }
 
   private CompletionStage<Void> take(int broker, Request request) {
@@ -219,11 +221,7 @@ final class RestorePointCoordinator {
    * point.
    */
   RestorePoint point(
-      ClusterImage image,
-      long generation,
-      long number,
-      Attempt metadata,
-      @Nullable RestorePoint before) {
+      ClusterImage image, long generation, Attempt metadata, @Nullable RestorePoint before) {
     Map<SavedLog.Key, SavedLog> logs = new LinkedHashMap<>();
     Map<String, List<SavedLog.Key>> gaps = new LinkedHashMap<>();
     for (TopicImage topic : image.topics().all()) {

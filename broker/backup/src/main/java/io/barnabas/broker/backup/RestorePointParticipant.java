@@ -55,6 +55,9 @@ final class RestorePointParticipant {
   private long cutId;
   private Step lastStep = Step.END;
 
+  /** The number of the restore point under way; 0 if there is none, or its number is unknown. */
+  private long heldNumber;
+
   /** Indexed by shard. Each element is confined to its shard. */
   private final @Nullable ShardRestorePoint[] shards;
 
@@ -82,14 +85,14 @@ final class RestorePointParticipant {
     if (step == Step.PREPARE) {
       return completedStage(done());
     }
-    if (step != Step.HOLD && request.cutId() != cutId) {
+    if (step == Step.HOLD ? isOvertaken(request.value()) : request.cutId() != cutId) {
       return completedStage(Response.refused("another restore point has begun"));
     }
     boolean isRepeated = step == lastStep;
     lastStep = step;
     CompletionStage<Response> taken =
         switch (step) {
-          case HOLD -> hold(request.cutId()).thenApply(_ -> done());
+          case HOLD -> hold(request.cutId(), request.value()).thenApply(_ -> done());
           case GROUPS, RECORDS -> note(step).thenApply(_ -> done());
           case RELEASE -> note(step).thenCombine(release(), (_, released) -> released);
           case SAVE -> {
@@ -108,6 +111,11 @@ final class RestorePointParticipant {
     return taken.exceptionally(recovery(it -> Response.refused(String.valueOf(it.getMessage()))));
   }
 
+  /** A broker that is no longer in charge must not abort its successor's restore point. */
+  private boolean isOvertaken(long pointNumber) {
+    return pointNumber > 0 && pointNumber < heldNumber;
+  }
+
   private Response done() {
     return response(true, List.of(), List.of());
   }
@@ -117,8 +125,9 @@ final class RestorePointParticipant {
         "", isDone, current.controller().image().offset(), config.digest(), outcomes, commits);
   }
 
-  private CompletionStage<?> hold(long id) {
+  private CompletionStage<?> hold(long id, long pointNumber) {
     cutId = id;
+    heldNumber = pointNumber;
     deadline.runIn(Math.max(MIN_SAVE_MS, config.maxLagMs()));
     return partitions.askAll(
         home,
@@ -145,6 +154,7 @@ final class RestorePointParticipant {
 
   private void giveUp(String why) {
     deadline.cancel();
+    heldNumber = 0;
     partitions.orderAll(
         hosted -> {
           int index = hosted.shard().index();
