@@ -3,7 +3,6 @@ package io.barnabas.broker.storage;
 import io.barnabas.broker.cluster.LocalPartitions;
 import io.barnabas.console.figures.SyncTimes;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.primitive.Uuid;
@@ -126,19 +125,15 @@ final class DiskProbes implements SyncTimes.Source {
     if (!probesFirst) {
       return CompletableFuture.completedStage(new SyncTimes(before));
     }
-    CompletableFuture<Void> waited = new CompletableFuture<>();
-    Timer limit = home.timers().schedule(CALM_SYNC_MS, () -> waited.complete(null));
-    Stages.runAfter(Stages.all(running), () -> waited.complete(null));
-    return waited.thenApply(
-        _ -> {
-          limit.cancel();
-          return new SyncTimes(
-              statuses(),
-              directories.values().stream()
-                  .filter(this::isCalm)
-                  .map(it -> it.id().toString())
-                  .toList());
-        });
+    return Stages.within(home, CALM_SYNC_MS, Stages.all(running).thenApply(_ -> true), false)
+        .thenApply(
+            _ ->
+                new SyncTimes(
+                    statuses(),
+                    directories.values().stream()
+                        .filter(this::isCalm)
+                        .map(it -> it.id().toString())
+                        .toList()));
   }
 
   private boolean isCalm(Probed it) {

@@ -7,7 +7,6 @@ import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Outbound;
-import io.barnabas.environment.Timers;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogException;
 import io.barnabas.log.TimestampedOffset;
@@ -104,26 +103,21 @@ final class RemoteReader {
     if (read.isDone()) {
       return read;
     }
-    return within(
-        remote.host().settings().fetchMaxWaitMs(), read, answer, () -> answer.complete(NOTHING));
+    Stages.forward(
+        Stages.within(
+            remote.shard(),
+            remote.host().settings().fetchMaxWaitMs(),
+            read.thenApply(it -> answer.isDone() ? discard(it) : it),
+            NOTHING),
+        answer);
+    return answer;
   }
 
-  private <T> CompletionStage<T> within(
-      long timeoutMs, CompletionStage<T> work, CompletableFuture<T> answer, Runnable onTimeout) {
-    Timers.Timer timer = remote.shard().timers().schedule(timeoutMs, onTimeout);
-    Stages.whenDone(
-        work,
-        (value, failure) -> {
-          timer.cancel();
-          if (failure != null) {
-            answer.completeExceptionally(failure);
-          } else if (!answer.complete(value)
-              && value instanceof ReadResult late
-              && late.data() instanceof Outbound.FileBytes(FileSlice slice)) {
-            Segment.close(slice.file());
-          }
-        });
-    return answer;
+  private static ReadResult discard(ReadResult late) {
+    if (late.data() instanceof Outbound.FileBytes(FileSlice slice)) {
+      Segment.close(slice.file());
+    }
+    return NOTHING;
   }
 
   /** The segment of an offset, and some of the extents that follow it. */
@@ -302,14 +296,11 @@ final class RemoteReader {
   /** Finds the first remote-only record at or after the timestamp. */
   CompletionStage<Optional<TimestampedOffset>> offsetForTimestamp(long timestampMs) {
     long timeoutMs = remote.host().settings().lookupTimeoutMs();
-    CompletableFuture<Optional<TimestampedOffset>> answer = new CompletableFuture<>();
-    return within(
+    return Stages.failAfter(
+        remote.shard(),
         timeoutMs,
         lookUp(timestampMs, remote.nowNs() + timeoutMs * 1_000_000),
-        answer,
-        () ->
-            answer.completeExceptionally(
-                new RefusedException(ErrorCode.REQUEST_TIMED_OUT, "remote storage is too slow")));
+        () -> new RefusedException(ErrorCode.REQUEST_TIMED_OUT, "remote storage is too slow"));
   }
 
   private CompletionStage<Optional<TimestampedOffset>> lookUp(long timestampMs, long deadlineNs) {
