@@ -78,26 +78,21 @@ final class StrimziAgent implements AutoCloseable {
       String path,
       HttpServer.Handler handler) {
     Set<String> paths = Set.of(path, path + "/");
-    try {
-      HttpServer server = new HttpServer(address, tls);
-      server.start(
-          exchange -> {
-            if (paths.contains(exchange.head().path())) {
-              handler.handle(exchange);
-            } else {
-              exchange.sendText(404, "this port has only " + path);
-            }
-          },
-          Site.DIRECT,
-          ServerLimits.of(ProcessResources.budget(1)).withConnections(CONNECTIONS),
-          paths);
-      return server;
-    } catch (IOException e) {
-      throw new InvalidConfigException(
-          "Strimzi needs port %d, which is not available (%s)"
-              .formatted(address.getPort(), e.getMessage()),
-          e);
-    }
+    HttpServer server =
+        HttpServer.bind(
+            "Strimzi's agent", address.getAddress().getHostAddress(), address.getPort(), tls);
+    server.start(
+        exchange -> {
+          if (paths.contains(exchange.head().path())) {
+            handler.handle(exchange);
+          } else {
+            exchange.sendText(404, "this port has only " + path);
+          }
+        },
+        Site.DIRECT,
+        ServerLimits.of(ProcessResources.budget(1)).withConnections(CONNECTIONS),
+        paths);
+    return server;
   }
 
   /** Of the readiness check and of the state. */

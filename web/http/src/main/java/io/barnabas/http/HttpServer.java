@@ -1,6 +1,7 @@
 package io.barnabas.http;
 
 import io.barnabas.environment.real.BlockingTask;
+import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.network.GuardedLoop;
 import io.barnabas.network.tls.TlsContext;
 import io.netty.bootstrap.ServerBootstrap;
@@ -88,6 +89,21 @@ public final class HttpServer implements AutoCloseable {
     } catch (IOException e) {
       socket.close();
       throw e;
+    }
+  }
+
+  /**
+   * Binds an address that the node must not run without.
+   *
+   * @param source what asks for the address, such as {@code metrics.port}
+   * @throws InvalidConfigException if binding fails
+   */
+  public static HttpServer bind(String source, String host, int port, Optional<Tls> tls) {
+    try {
+      return new HttpServer(new InetSocketAddress(InetAddress.getByName(host), port), tls);
+    } catch (IOException e) {
+      throw new InvalidConfigException(
+          "%s: %s:%d is not available (%s)".formatted(source, host, port, e.getMessage()), e);
     }
   }
 

@@ -2,15 +2,14 @@ package io.barnabas.broker.console;
 
 import io.barnabas.console.Console;
 import io.barnabas.console.Probes;
-import io.barnabas.console.web.Endpoint;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.WebServer;
 import io.barnabas.environment.Internal;
+import io.barnabas.http.HttpServer;
 import io.barnabas.http.Site;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ConsoleAddress;
 import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.network.tls.TlsContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -22,9 +21,6 @@ public final class MetricsPort implements AutoCloseable {
   private final Path logDir;
   private volatile Routes routes = Probes.whileStarting();
 
-  private record Address(String host, int port, boolean anyPort, Optional<TlsContext> tls)
-      implements Endpoint {}
-
   /**
    * Binds the port, and responds to probes as a starting node.
    *
@@ -33,17 +29,15 @@ public final class MetricsPort implements AutoCloseable {
    */
   public MetricsPort(ConsoleAddress address, BrokerConfig config) {
     logDir = Path.of(config.storage().logDirs().getFirst());
+    Optional<HttpServer.Tls> tls;
     try {
-      Optional<TlsContext> tls = ConsoleStart.tls("metrics", address, config);
-      server =
-          WebServer.open(
-              new Address(address.host(), address.port(), false, tls), Site.of("console", config));
+      tls = ConsoleStart.tls("metrics", address, config).map(it -> new HttpServer.Tls(it, false));
     } catch (IOException e) {
-      throw new InvalidConfigException(
-          "metrics.port: %s:%d is not available (%s)"
-              .formatted(address.host(), address.port(), e.getMessage()),
-          e);
+      throw new InvalidConfigException(String.valueOf(e.getMessage()), e);
     }
+    Site site = Site.of("console", config);
+    server =
+        new WebServer(HttpServer.bind("metrics.port", address.host(), address.port(), tls), site);
     server.startProbes(() -> routes);
   }
 

@@ -13,9 +13,6 @@ import io.barnabas.network.tls.TlsContext;
 import io.barnabas.network.tls.TlsSettings;
 import io.barnabas.observability.guard.BrowserGuard;
 import io.barnabas.observability.http.ListenerAccess;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
@@ -50,7 +47,12 @@ public final class HttpFront implements AutoCloseable {
     limits = HttpLimits.of(budget, serverLimits.connections());
     site = Site.of(endpoint.prefix(), started);
     tls = endpoint.hasTls() ? Optional.of(loadTls()) : Optional.empty();
-    server = bind(endpoint, tls);
+    server =
+        HttpServer.bind(
+            endpoint.prefix() + ".port",
+            endpoint.host(),
+            endpoint.port(),
+            tls.map(it -> new HttpServer.Tls(it, true)));
   }
 
   private TlsContext loadTls() {
@@ -65,19 +67,6 @@ public final class HttpFront implements AutoCloseable {
       return context;
     } catch (InvalidTlsException e) {
       throw new InvalidConfigException(endpoint.prefix() + ".tls: " + e.getMessage(), e);
-    }
-  }
-
-  private static HttpServer bind(HttpEndpoint endpoint, Optional<TlsContext> tls) {
-    try {
-      InetSocketAddress address =
-          new InetSocketAddress(InetAddress.getByName(endpoint.host()), endpoint.port());
-      return new HttpServer(address, tls.map(it -> new HttpServer.Tls(it, true)));
-    } catch (IOException e) {
-      throw new InvalidConfigException(
-          "%s.port: %s:%d is not available (%s)"
-              .formatted(endpoint.prefix(), endpoint.host(), endpoint.port(), e.getMessage()),
-          e);
     }
   }
 
