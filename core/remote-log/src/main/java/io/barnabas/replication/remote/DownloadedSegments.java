@@ -6,6 +6,7 @@ import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.directory.FolderOwner;
+import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.integrity.EpochCheckpoint;
 import io.barnabas.log.segment.SegmentPaths;
@@ -16,9 +17,14 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 
-/** Writes a catalog's batches as log files. The log's recovery then makes the indexes. Blocking. */
+/**
+ * Writes a catalog's batches as log files, into a temporary folder that the next start deletes
+ * after a crash. The log's recovery then makes the indexes. Blocking.
+ */
 final class DownloadedSegments {
+  private final LogIdentity log;
   private final Path folder;
   private final LogConfig.Segments limits;
   private final Catalog catalog;
@@ -29,13 +35,19 @@ final class DownloadedSegments {
   private long sizeBytes;
   private long firstTimestampMs;
 
-  DownloadedSegments(Path folder, LogConfig.Segments limits, Catalog catalog) {
-    this.folder = folder;
+  DownloadedSegments(LogIdentity log, UUID unique, LogConfig.Segments limits, Catalog catalog) {
+    this.log = log;
+    this.folder =
+        log.directory().resolve(PartitionFolder.deletedName(log.topicPartition(), unique));
     this.limits = limits;
     this.catalog = catalog;
     epochs = catalog.epochsBelow(catalog.endOffset(), new LeaderEpochs());
     baseOffset = catalog.startOffset();
     nextOffset = baseOffset;
+  }
+
+  Path folder() {
+    return folder;
   }
 
   void append(Volume volume, List<RecordBatch> batches) throws IOException {
@@ -97,14 +109,14 @@ final class DownloadedSegments {
   }
 
   /** Completes the folder and renames it into place, so that a crash leaves no partial log. */
-  void finish(Volume volume, LogIdentity log) throws IOException {
-    complete(volume, log);
+  void finish(Volume volume) throws IOException {
+    complete(volume);
     new FolderOwner(volume, log).delete();
     volume.move(folder, log.folder());
     volume.syncDirectory(log.directory());
   }
 
-  void complete(Volume volume, LogIdentity log) throws IOException {
+  void complete(Volume volume) throws IOException {
     if (nextOffset < catalog.endOffset()) {
       add(volume, emptyAt(catalog.endOffset() - 1));
     }
@@ -118,16 +130,17 @@ final class DownloadedSegments {
    * Moves the indexed segments before the first segment of a closed log. Their producer snapshots
    * stay behind, because they lack the producers of earlier records.
    */
-  void prependTo(Volume volume, Path log) throws IOException {
+  void prepend(Volume volume) throws IOException {
+    Path target = log.folder();
     // An interrupted attempt may have left segments with other boundaries.
-    for (String name : segmentFiles(volume, log)) {
-      volume.delete(log.resolve(name));
+    for (String name : segmentFiles(volume, target)) {
+      volume.delete(target.resolve(name));
     }
     for (String name : segmentFiles(volume, folder).reversed()) {
-      volume.move(folder.resolve(name), log.resolve(name));
+      volume.move(folder.resolve(name), target.resolve(name));
     }
-    volume.syncDirectory(log);
-    var checkpoint = new EpochCheckpoint(volume, log);
+    volume.syncDirectory(target);
+    var checkpoint = new EpochCheckpoint(volume, target);
     checkpoint.write(catalog.epochsBelow(catalog.endOffset(), checkpoint.read()));
   }
 

@@ -14,7 +14,6 @@ import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.directory.FolderOwner;
-import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.replication.RemoteLogs;
@@ -22,7 +21,6 @@ import io.barnabas.replication.backup.CatalogSeal;
 import io.barnabas.replication.backup.SavedBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -165,7 +163,6 @@ final class LogDownload implements RemoteLogs.Download {
         .thenCompose(seed -> finish(volume -> seed.write(volume, log), seed.offset()));
   }
 
-  /** Downloads into a temporary folder, which the next start deletes after a crash. */
   private CompletionStage<Void> download(Catalog catalog) {
     long sizeBytes = catalog.summary().sizeBytes();
     if (sizeBytes > roomBytes.getAsLong()) {
@@ -173,12 +170,9 @@ final class LogDownload implements RemoteLogs.Download {
           new IOException(
               "its restore needs %d bytes in %s".formatted(sizeBytes, log.directory())));
     }
-    Path folder =
-        log.directory()
-            .resolve(
-                PartitionFolder.deletedName(
-                    log.topicPartition(), remote.shard().randomness().nextUuid()));
-    var files = new DownloadedSegments(folder, config.segments(), catalog);
+    var files =
+        new DownloadedSegments(
+            log, remote.shard().randomness().nextUuid(), config.segments(), catalog);
     reportedNs = remote.nowNs();
     return new CatalogScan(remote.shard(), objects, catalog)
         .batches(
@@ -186,12 +180,12 @@ final class LogDownload implements RemoteLogs.Download {
               report(catalog, batches);
               return change(volume -> files.append(volume, batches));
             })
-        .thenCompose(_ -> finish(volume -> files.finish(volume, log), catalog.startOffset()))
+        .thenCompose(_ -> finish(files::finish, catalog.startOffset()))
         .exceptionallyCompose(
             recovery(
                 failure ->
                     lane()
-                        .submit(volume -> volume.deleteRecursively(folder))
+                        .submit(volume -> volume.deleteRecursively(files.folder()))
                         .thenCompose(_ -> CompletableFuture.failedStage(failure))));
   }
 

@@ -12,7 +12,6 @@ import io.barnabas.log.LogIdentity;
 import io.barnabas.log.LogListener;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
-import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.RecordBatch;
@@ -94,24 +93,19 @@ final class SkippedDownload {
     return segments.subList(first, segments.size());
   }
 
-  /** Downloads into a temporary folder, which the next start deletes after a crash. */
   private CompletionStage<Void> add(Catalog retained) {
     long start = Math.max(log.startOffset(), retained.extents().getFirst().baseOffset());
     Catalog part = retained.startingAt(start).truncatedTo(localStart);
-    Path folder =
-        identity
-            .directory()
-            .resolve(
-                PartitionFolder.deletedName(
-                    identity.topicPartition(), shard.randomness().nextUuid()));
-    var files = new DownloadedSegments(folder, log.local().config().segments(), part);
+    var files =
+        new DownloadedSegments(
+            identity, shard.randomness().nextUuid(), log.local().config().segments(), part);
     // A faulty replica may never take the files, so it waits without a permit.
     CompletionStage<Void> added =
         log.remote()
-            .asDownload(() -> download(part, files).thenCompose(_ -> index(folder, start)))
+            .asDownload(() -> download(part, files).thenCompose(_ -> index(files.folder(), start)))
             .thenCompose(_ -> Stages.repeat(shard, () -> tryToPrepend(files, start)));
     return Stages.settled(added)
-        .thenCompose(_ -> change(volume -> volume.deleteRecursively(folder)))
+        .thenCompose(_ -> change(volume -> volume.deleteRecursively(files.folder())))
         .thenCompose(_ -> added);
   }
 
@@ -132,7 +126,7 @@ final class SkippedDownload {
     CompletionStage<?> written =
         new CatalogScan(shard, log.objects(), part)
             .batches(batches -> write(files, batches))
-            .thenCompose(_ -> change(volume -> files.complete(volume, identity)));
+            .thenCompose(_ -> change(files::complete));
     Stages.runAfter(
         Stages.settled(written).thenCompose(_ -> Stages.after(shard, MEASURED_MS)),
         () -> all.add(-sizeBytes));
@@ -162,7 +156,7 @@ final class SkippedDownload {
   private CompletionStage<Boolean> tryToPrepend(DownloadedSegments files, long start) {
     requireWanted(localStart);
     return log.owner()
-        .prepend(start, volume -> files.prependTo(volume, identity.folder()))
+        .prepend(start, files::prepend)
         .thenCompose(
             isAdded -> {
               if (isAdded) {

@@ -18,6 +18,7 @@ import io.barnabas.record.RecordBatchBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +38,7 @@ class DownloadedSegmentsTest {
             0,
             List.of(new LeaderEpochs.Entry(0, 3)),
             List.of());
-    var files = new DownloadedSegments(root.resolve("part"), LogConfig.DEFAULT.segments(), catalog);
+    var files = new DownloadedSegments(log, new UUID(2, 2), LogConfig.DEFAULT.segments(), catalog);
 
     files.append(
         volume,
@@ -52,7 +53,7 @@ class DownloadedSegmentsTest {
                             .build(),
                         0))
             .toList());
-    files.finish(volume, log);
+    files.finish(volume);
 
     LoadedLog loaded =
         new LogLoader(
