@@ -108,6 +108,10 @@ final class RemoteMetrics implements FeatureMetrics {
     }
   }
 
+  long total(RemoteShard.Event event) {
+    return total.get(EVENTS.indexOf(event));
+  }
+
   private CompletionStage<List<Sample>> sample(Shard asker) {
     return partitions
         .askAll(

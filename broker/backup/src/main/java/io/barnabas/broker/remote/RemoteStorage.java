@@ -49,7 +49,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +69,6 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   private final Map<Uuid, RemoteTerms> terms = new ConcurrentHashMap<>();
   private final SharedCopyLimit copies = new SharedCopyLimit();
   private final SharedCopyLimit fetches = new SharedCopyLimit();
-  private final LongAdder uploadedBytes = new LongAdder();
 
   /** Has its own connections, because a restore point's requests take long. */
   private final SeedRequests seeds;
@@ -322,14 +320,11 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   @Override
   public void count(TopicPartition partition, RemoteShard.Event event, long amount) {
     metrics.count(partition.topic(), event, amount);
-    if (event == RemoteShard.Event.COPY_BYTES) {
-      uploadedBytes.add(amount);
-    }
   }
 
   @Override
   public long uploadedBytes() {
-    return uploadedBytes.sum();
+    return metrics.total(RemoteShard.Event.COPY_BYTES);
   }
 
   @Override
