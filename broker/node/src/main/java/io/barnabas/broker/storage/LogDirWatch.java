@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -53,7 +52,7 @@ public final class LogDirWatch {
     this.reserve = reserve;
     this.tasks = new Tasks(home);
     listDirectories();
-    logDirs.measureBy(this::usableBytes);
+    logDirs.measureBy(this::stateOf);
   }
 
   private void listDirectories() {
@@ -86,16 +85,11 @@ public final class LogDirWatch {
 
   /** Whether a directory worked when it was last looked at. */
   public boolean isUsable(Path directory) {
-    return usableBytes(directory).isPresent();
+    return !stateOf(directory).hasFailed();
   }
 
-  private OptionalLong usableBytes(Path directory) {
-    DirectoryState state = states.getOrDefault(directory, DirectoryState.unknown(directory));
-    if (state.hasFailed()) {
-      return OptionalLong.empty();
-    }
-    DiskSpace room = state.room();
-    return OptionalLong.of(room == null ? 0 : room.usableBytes());
+  private DirectoryState stateOf(Path directory) {
+    return states.getOrDefault(directory, DirectoryState.unknown(directory));
   }
 
   /** Looks now and from time to time. */
@@ -133,7 +127,7 @@ public final class LogDirWatch {
 
   private CompletionStage<Long> lookAt(OwnedDirectory directory) {
     Path path = directory.path();
-    DirectoryState before = states.getOrDefault(path, DirectoryState.unknown(path));
+    DirectoryState before = stateOf(path);
     boolean writes = suspects.remove(path) || before.hasFailed();
     return home.disk()
         .laneOf(path)

@@ -10,6 +10,7 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.DirectorySurvey;
+import io.barnabas.log.directory.DiskSpace;
 import io.barnabas.log.directory.KafkaBarrier;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.MetaProperties;
@@ -27,7 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -69,7 +69,7 @@ public final class LogDirs {
   private Consumer<OwnedDirectory> onOpened = _ -> {};
   private volatile List<Path> cordoned = List.of();
   private Optional<Uuid> metadataDirId = Optional.empty();
-  private Function<Path, OptionalLong> usableBytes = _ -> OptionalLong.of(0);
+  private Function<Path, DirectoryState> states = DirectoryState::unknown;
 
   LogDirs(LogDirsOpening opening, String clusterId, Journals journals) {
     this.opening = opening;
@@ -271,15 +271,12 @@ public final class LogDirs {
 
   /** A single node that was taken over needs the rollback after a clean shutdown too. */
   private CompletionStage<Void> unbarMetadataLog() {
-    List<KafkaBarrier> others = owned.stream().map(it -> new KafkaBarrier(it.path())).toList();
+    List<Path> paths = owned.stream().map(OwnedDirectory::path).toList();
     return inMetadataDir(
         folder ->
             volume -> {
-              boolean isNeeded = KafkaMetadataLog.isKeptIn(volume, folder);
-              for (KafkaBarrier other : others) {
-                isNeeded |= other.exists(volume);
-              }
-              if (!isNeeded) {
+              if (!KafkaMetadataLog.isKeptIn(volume, folder)
+                  && !KafkaBarrier.isInAny(volume, paths)) {
                 new KafkaBarrier(folder).liftInMetadataLog(volume);
               }
             });
@@ -303,9 +300,9 @@ public final class LogDirs {
                 }));
   }
 
-  /** From now on asks there how much room a directory has; empty for one that has failed. */
-  void measureBy(Function<Path, OptionalLong> newUsableBytes) {
-    usableBytes = newUsableBytes;
+  /** From now on asks there whether a directory works, and how much room it has. */
+  void measureBy(Function<Path, DirectoryState> newStates) {
+    states = newStates;
   }
 
   /** From now on these get a new partition only where no other directory works. */
@@ -408,26 +405,30 @@ public final class LogDirs {
 
   /**
    * One that works and is not cordoned, of those the one with the fewest partitions, of those the
-   * roomiest.
+   * roomiest. Room counts only once all are measured, or the slowest to measure would seem full.
    */
   private LogDirectory leastUsed(Predicate<Path> isAvoided) {
+    boolean areMeasured =
+        directories().stream()
+            .allMatch(it -> hasFailed(it) || states.apply(it.path()).room() != null);
     return directories().stream()
         .min(
             Comparator.comparing((LogDirectory directory) -> hasFailed(directory))
                 .thenComparing(directory -> isCordoned(directory.path()))
                 .thenComparing(directory -> isAvoided.test(directory.path()))
                 .thenComparingLong(placement::count)
-                .thenComparingLong(directory -> -room(directory)))
+                .thenComparingLong(directory -> areMeasured ? -room(directory) : 0))
         .orElseThrow();
   }
 
   private boolean hasFailed(LogDirectory directory) {
-    return usableBytes.apply(directory.path()).isEmpty()
+    return states.apply(directory.path()).hasFailed()
         || journals.shard().disk().of(directory.path()).isStalled();
   }
 
   long room(LogDirectory directory) {
-    return usableBytes.apply(directory.path()).orElse(0);
+    DiskSpace room = states.apply(directory.path()).room();
+    return room == null ? 0 : room.usableBytes();
   }
 
   /** A partition is deleted. */

@@ -34,12 +34,7 @@ record KafkaDirectories(List<DirectorySummary> directories, Path metadataDir) {
 
   /** Whether Kafka can't have loaded the logs since a node of ours last ran. Blocking. */
   boolean haveBarrier(Volume volume) throws IOException {
-    for (DirectorySummary directory : directories) {
-      if (new KafkaBarrier(directory.path()).exists(volume)) {
-        return true;
-      }
-    }
-    return false;
+    return KafkaBarrier.isInAny(volume, directories.stream().map(DirectorySummary::path).toList());
   }
 
   boolean wereClosedInOrder() {

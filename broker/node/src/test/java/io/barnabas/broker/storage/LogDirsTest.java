@@ -9,6 +9,7 @@ import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.log.LogException;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.directory.DiskSpace;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.journal.JournalTerms;
@@ -18,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -191,7 +191,7 @@ class LogDirsTest {
   @Test
   void ofDirectoriesWithEquallyManyTheRoomiestGetsANewPartition() {
     LogDirs dirs = open(3, A, B);
-    dirs.measureBy(path -> OptionalLong.of(path.equals(A) ? 10 : 20));
+    dirs.measureBy(path -> withRoom(path, path.equals(A) ? 10 : 20));
 
     assertThat(directoryOf(dirs, "audit", 0)).isEqualTo(B);
     assertThat(directoryOf(dirs, "audit", 1)).isEqualTo(A);
@@ -200,10 +200,23 @@ class LogDirsTest {
   @Test
   void aDirectoryThatHasFailedGetsNoNewPartition() {
     LogDirs dirs = open(3, A, B);
-    dirs.measureBy(path -> path.equals(A) ? OptionalLong.empty() : OptionalLong.of(20));
+    dirs.measureBy(
+        path -> path.equals(A) ? DirectoryState.failed(path, "EIO") : withRoom(path, 20));
 
     assertThat(directoryOf(dirs, "audit", 0)).isEqualTo(B);
     assertThat(directoryOf(dirs, "audit", 1)).isEqualTo(B);
+  }
+
+  @Test
+  void aDirectoryThatIsNotYetMeasuredDoesNotCountAsFull() {
+    LogDirs dirs = open(3, A, B);
+    dirs.measureBy(path -> path.equals(A) ? DirectoryState.unknown(path) : withRoom(path, 20));
+
+    assertThat(directoryOf(dirs, "audit", 0)).isEqualTo(A);
+  }
+
+  private static DirectoryState withRoom(Path directory, long usableBytes) {
+    return DirectoryState.usable(directory, new DiskSpace(100, usableBytes));
   }
 
   private static Path directoryOf(LogDirs dirs, String topic, int partition) {

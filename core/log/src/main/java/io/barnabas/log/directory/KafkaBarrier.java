@@ -45,6 +45,16 @@ public record KafkaBarrier(Path directory) {
     return volume.exists(directory.resolve(NAME));
   }
 
+  /** Whether any of the directories has the barrier. */
+  public static boolean isInAny(Volume volume, List<Path> directories) throws IOException {
+    for (Path directory : directories) {
+      if (new KafkaBarrier(directory).exists(volume)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   public void raise(Volume volume) throws IOException {
     volume.createDirectories(directory.resolve(NAME));
     volume.syncDirectory(directory);
