@@ -182,8 +182,7 @@ public final class LocalPartitions {
             image);
     hosting = updates;
     logDirWatch.start();
-    // Behind the first look at each directory: until then, new partitions avoid it.
-    home.execute(() -> Stages.watch(logDirs.barMetadataLog()));
+    Stages.watch(logDirs.barMetadataLog());
     features.onLoad(loaded);
     updates.hostAll(loaded);
     logDirs.losses().clearWhenSettled(partitions);

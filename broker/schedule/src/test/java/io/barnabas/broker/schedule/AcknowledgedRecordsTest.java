@@ -244,6 +244,7 @@ class AcknowledgedRecordsTest {
   @Test
   void aCancellationNeedsAKeyOnlyIfRecordsHaveOne() {
     create(1);
+    broker.runForMs(100); // a schedule that is still loading can't tell that all records have keys
     client.send(0, "k", "keyed", "delay=5s id=a");
     assertThat(client.offer(0, batch(null, null, headers("cancel=a")))).contains("needs a key");
     client.send(0, null, "keyless", "delay=5s id=a");
