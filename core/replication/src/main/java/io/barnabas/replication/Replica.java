@@ -323,14 +323,18 @@ public final class Replica {
   }
 
   /**
-   * Goes on with its log in another folder, when the log was closed and is there as a whole. Who
-   * waits for records goes on waiting. Fails as {@link #open} does; the log is the old one then.
+   * Closes the log, recovering it first if it has failed, and opens it again in a folder that has
+   * all of it. Who waits for records goes on waiting. Fails as {@link #open} does; the log is the
+   * old one then.
    */
   public CompletionStage<Void> continueIn(
       LogIdentity identity, StartPoint start, @Nullable ShardJournal journal) {
     LogEvents listening = new LogEvents(owner);
     long highWatermark = log.highWatermark();
-    return PartitionLog.open(world.shard(), identity, log.config(), start, listening, journal)
+    return log.closeWhole()
+        .thenCompose(
+            _ ->
+                PartitionLog.open(world.shard(), identity, log.config(), start, listening, journal))
         .thenCompose(opened -> RemoteLogs.wholeOf(opened, owner))
         .thenAccept(
             opened -> {
@@ -421,14 +425,11 @@ public final class Replica {
   public CompletionStage<Void> prepend(long startOffset, FileChange addSegments) {
     PartitionLog old = log;
     CompletionStage<Void> added = old.closeWhole().thenCompose(_ -> change(addSegments));
-    Function<Long, CompletionStage<Void>> open =
+    Function<Long, CompletionStage<Void>> reopen =
         offset -> {
           var start = new StartPoint(offset, old.recoveryPoint(), old.cleanedOffset(), false);
-          return continueIn(old.identity(), start, owner.journal());
+          return untilDone("Reopening", () -> continueIn(old.identity(), start, owner.journal()));
         };
-    Function<Long, CompletionStage<Void>> reopen =
-        offset ->
-            untilDone("Reopening", () -> old.closeWhole().thenCompose(_ -> open.apply(offset)));
     return cutting(
         added
             .handle(Stages.outcome((_, it) -> it == null ? startOffset : old.logStartOffset()))

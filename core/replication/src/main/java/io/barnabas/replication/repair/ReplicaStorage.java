@@ -357,7 +357,10 @@ final class ReplicaStorage {
         () -> endForRepair(PartitionLog::discard, () -> forgetJournal(true)), (_, _) -> then.run());
   }
 
-  /** Closes the log cleanly, and keeps its journal entries. The caller must {@link #load} it. */
+  /**
+   * Closes the log cleanly, and keeps its journal entries. The caller must {@link #load} it. A log
+   * that fails to close is not recovered: the repair has flushed it, and it has had no role since.
+   */
   CompletionStage<Void> closeForPatch() {
     Replica old = replica();
     return endForRepair(ReplicaStorage::closeLog, Stages::done)
