@@ -24,11 +24,8 @@ public record FeatureSupport(FeatureRange feature, ClusterImage image) {
     return nodes.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "The nodes %s would ignore %s. Upgrade them to Barnabas %s or later, or unregister those that were removed permanently"
-                .formatted(
-                    nodes,
-                    what,
-                    feature.equals(FeatureRange.schedulingByKey()) ? "0.6.0" : "0.5.0"));
+            "The nodes %s would ignore %s. Upgrade them to the active controller's release of Barnabas, or unregister those that were removed permanently"
+                .formatted(nodes, what));
   }
 
   /**
