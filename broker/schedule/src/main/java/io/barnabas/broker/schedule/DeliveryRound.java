@@ -179,12 +179,9 @@ final class DeliveryRound {
             record.valueCopy(),
             headers,
             batch.compression());
-    int partitions = target.partitions().size();
-    Route own = partitions == route.sourcePartitions() ? route : route.forKey(due.key(), placement);
-    byPartition
-        .computeIfAbsent(
-            own.targetPartition(due.key(), entry.dueMs(), partitions), _ -> new ArrayList<>())
-        .add(due);
+    int partition =
+        route.targetPartition(due.key(), entry.dueMs(), target.partitions().size(), placement);
+    byPartition.computeIfAbsent(partition, _ -> new ArrayList<>()).add(due);
   }
 
   /**

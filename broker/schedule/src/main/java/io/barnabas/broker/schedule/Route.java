@@ -5,7 +5,6 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.topic.ScheduleSettings;
 import java.nio.ByteBuffer;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -41,13 +40,17 @@ record Route(TopicPartition source, int sourcePartitions, String target, String 
    * Chooses the target partition. If both topics have the same partition count, the record keeps
    * the partition number that its producer chose.
    */
-  int targetPartition(@Nullable ByteBuffer key, long dueMs, int targetPartitions) {
+  int targetPartition(
+      @Nullable ByteBuffer key, long dueMs, int targetPartitions, KeyPlacement placement) {
     if (targetPartitions == sourcePartitions) {
       return source.partition();
     }
-    // Records without a key are spread, but those with the same due time stay together.
-    return key == null
-        ? Math.floorMod(Long.hashCode(dueMs * 0x9e3779b97f4a7c15L), targetPartitions)
+    if (key == null) {
+      // Records without a key are spread, but those with the same due time stay together.
+      return Math.floorMod(Long.hashCode(dueMs * 0x9e3779b97f4a7c15L), targetPartitions);
+    }
+    return partitioner.isEmpty()
+        ? placement.hashOf(key).partitionOf(key, targetPartitions)
         : partitionOf(key, targetPartitions);
   }
 
@@ -59,16 +62,5 @@ record Route(TopicPartition source, int sourcePartitions, String target, String 
           default -> KeyHash.MURMUR2;
         };
     return hash.partitionOf(key, partitions);
-  }
-
-  /** The route of one record, with its producer's partitioner unless the topic names one. */
-  Route forKey(@Nullable ByteBuffer key, KeyPlacement placement) {
-    return key == null || !partitioner.isEmpty()
-        ? this
-        : new Route(
-            source,
-            sourcePartitions,
-            target,
-            placement.hashOf(key).name().toLowerCase(Locale.ROOT));
   }
 }

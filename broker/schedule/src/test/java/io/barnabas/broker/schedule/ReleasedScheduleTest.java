@@ -59,7 +59,7 @@ class ReleasedScheduleTest {
   @Test
   void theTargetPartitionOfAKey() {
     assertThat(List.of("murmur2", "crc32"))
-        .map(it -> route(it).targetPartition(UTF_8.encode("key"), 0, 1_000))
+        .map(it -> route(it).targetPartition(UTF_8.encode("key"), 0, 1_000, new KeyPlacement(1, 2)))
         .containsExactly(281, 937);
   }
 
