@@ -15,6 +15,8 @@ final class Receipt {
   /** An empty range. To 0.5.0, a summary is a receipt for nothing. */
   private static final String NO_OFFSETS = "1-0";
 
+  private static final int MAX_OFFSETS = 10_000;
+
   private Receipt() {}
 
   static RecordBatchBuilder of(LongStream delivered, long nowMs, RecordHeader... more) {
@@ -41,6 +43,20 @@ final class Receipt {
 
   /** Throws an {@link IllegalArgumentException} if the text is malformed. */
   static long[] offsetsIn(String text) {
-    return ScheduleHeaders.doneOffsets(text);
+    LongStream.Builder offsets = LongStream.builder();
+    int count = 0;
+    for (String range : text.split(",", -1)) {
+      int dash = range.indexOf('-');
+      long last = Long.parseLong(range.substring(dash + 1));
+      for (long offset = dash < 0 ? last : Long.parseLong(range.substring(0, dash));
+          offset <= last;
+          offset++) {
+        if (++count > MAX_OFFSETS) {
+          throw new IllegalArgumentException("schedule-done names too many offsets");
+        }
+        offsets.add(offset);
+      }
+    }
+    return offsets.build().toArray();
   }
 }

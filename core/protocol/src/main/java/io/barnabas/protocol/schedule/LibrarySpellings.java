@@ -97,13 +97,23 @@ final class LibrarySpellings {
         : unsignedMs(text.substring(text.startsWith("+") ? 1 : 0));
   }
 
-  private static double unsignedMs(String text) {
+  /**
+   * Adds up a text such as {@code 1h30m}. Returns NaN unless the text consists of such parts.
+   *
+   * @param parts matches an amount and its unit, where the last match has ended
+   */
+  static double sumMs(Pattern parts, String text) {
     double sumMs = 0;
     int end = 0;
-    for (Matcher part = PART.matcher(text); part.find(); end = part.end()) {
+    for (Matcher part = parts.matcher(text); part.find(); end = part.end()) {
       sumMs += amount(part.group(1), part.group(2));
     }
-    if (end > 0 && end == text.length()) {
+    return end > 0 && end == text.length() ? sumMs : Double.NaN;
+  }
+
+  private static double unsignedMs(String text) {
+    double sumMs = sumMs(PART, text);
+    if (!Double.isNaN(sumMs)) {
       return sumMs;
     }
     Matcher clock = CLOCK.matcher(text);
@@ -123,7 +133,7 @@ final class LibrarySpellings {
     return Double.parseDouble(number) * unitMs(unit);
   }
 
-  static double unitMs(String unit) {
+  private static double unitMs(String unit) {
     return switch (unit) {
       case "ns", "nanosecond", "nanoseconds" -> 1e-6;
       case "us", "µs", "μs", "microsecond", "microseconds" -> 1e-3;

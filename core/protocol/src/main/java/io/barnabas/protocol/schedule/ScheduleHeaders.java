@@ -9,9 +9,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.LongStream;
 
 /**
  * The headers of a schedule topic's records. They are stored, so no later release may read them
@@ -39,8 +37,6 @@ public final class ScheduleHeaders {
 
   /** A {@link PendingRange} on a transactional receipt. */
   public static final String PENDING = "schedule-pending";
-
-  public static final int MAX_DONE_OFFSETS = 10_000;
 
   public static final Duration MAX_DELAY = Duration.ofDays(366);
 
@@ -82,12 +78,8 @@ public final class ScheduleHeaders {
   }
 
   private static double plainDelayMs(String text) {
-    double delayMs = 0;
-    int end = 0;
-    for (Matcher part = PART.matcher(text); part.find(); end = part.end()) {
-      delayMs += Double.parseDouble(part.group(1)) * LibrarySpellings.unitMs(part.group(2));
-    }
-    if (text.equals("0") || (end > 0 && end == text.length())) {
+    double delayMs = text.equals("0") ? 0 : LibrarySpellings.sumMs(PART, text);
+    if (!Double.isNaN(delayMs)) {
       return delayMs;
     }
     try {
@@ -139,28 +131,6 @@ public final class ScheduleHeaders {
   /** The value of {@link #LOG}. */
   public static ByteBuffer logName(Uuid topicId, int partition) {
     return UTF_8.encode(topicId + "/" + partition);
-  }
-
-  /**
-   * Reads the value of {@link #DONE}; throws an {@link IllegalArgumentException} if it is
-   * malformed.
-   */
-  public static long[] doneOffsets(String text) {
-    LongStream.Builder offsets = LongStream.builder();
-    int count = 0;
-    for (String range : text.split(",", -1)) {
-      int dash = range.indexOf('-');
-      long last = Long.parseLong(range.substring(dash + 1));
-      for (long offset = dash < 0 ? last : Long.parseLong(range.substring(0, dash));
-          offset <= last;
-          offset++) {
-        if (++count > MAX_DONE_OFFSETS) {
-          throw new IllegalArgumentException("schedule-done names too many offsets");
-        }
-        offsets.add(offset);
-      }
-    }
-    return offsets.build().toArray();
   }
 
   /** Rejects a time too far in the future, such as a timestamp given in microseconds. */
