@@ -16,6 +16,7 @@ import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.Sent;
+import io.barnabas.environment.text.ShellWord;
 import io.barnabas.protocol.ErrorCode;
 import java.nio.file.Path;
 import java.util.List;
@@ -129,10 +130,14 @@ public final class DemoCommand implements Callable<Integer> {
       if (e.code() != ErrorCode.TOPIC_ALREADY_EXISTS) {
         throw e;
       }
+      String login =
+          commandConfig == null
+              ? ""
+              : " --command-config " + ShellWord.of(commandConfig.toString());
       throw new ClientException(
           ("Topic %s already exists. If another demo is running, stop it. If one was killed, delete"
-                  + " its topics: kafka-topics.sh --bootstrap-server %s --delete --topic %s")
-              .formatted(topic, server, String.join(",", TOPICS)));
+                  + " its topics: kafka-topics.sh --bootstrap-server %s%s --delete --topic %s")
+              .formatted(topic, server, login, String.join(",", TOPICS)));
     }
   }
 
