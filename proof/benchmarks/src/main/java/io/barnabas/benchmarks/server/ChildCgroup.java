@@ -16,31 +16,29 @@ public final class ChildCgroup implements AutoCloseable {
   private final Path group;
   private final Thread endWithJvm = new Thread(this::remove);
 
-  private ChildCgroup(String controller) throws IOException {
+  private ChildCgroup() throws IOException {
     Path parent =
-        parent(controller)
+        parent()
             .orElseThrow(
                 () ->
-                    new IOException(
-                        "This row needs root, and the %s controller of cgroup v1"
-                            .formatted(controller)));
+                    new IOException("This row needs root, and the memory controller of cgroup v1"));
     group = Files.createDirectory(parent.resolve("benchmark-" + ProcessHandle.current().pid()));
     Runtime.getRuntime().addShutdownHook(endWithJvm);
   }
 
   /** The kernel kills a process that needs more than this memory. */
   public static ChildCgroup withMemory(long limitBytes) throws IOException {
-    ChildCgroup container = new ChildCgroup("memory");
+    ChildCgroup container = new ChildCgroup();
     Files.writeString(container.file("memory.limit_in_bytes"), Long.toString(limitBytes));
     Files.writeString(container.file("memory.swappiness"), "0");
     return container;
   }
 
-  private static Optional<Path> parent(String controller) throws IOException {
-    String field = ":" + controller + ":";
+  private static Optional<Path> parent() throws IOException {
+    String field = ":memory:";
     return Files.readAllLines(Path.of("/proc/self/cgroup")).stream()
         .filter(line -> line.contains(field))
-        .map(line -> Path.of("/sys/fs/cgroup", controller, line.split(field, 2)[1]))
+        .map(line -> Path.of("/sys/fs/cgroup/memory", line.split(field, 2)[1]))
         .filter(Files::isWritable)
         .findFirst();
   }
