@@ -37,6 +37,12 @@ public interface InSyncChanges {
     return CompletableFuture.completedStage(false);
   }
 
+  /** Whether another broker has responded to a probe since the last contact with the controller. */
+  @Internal
+  default boolean hasResponded(int broker) {
+    return false;
+  }
+
   /** Whether a write or a sync counts as slow. */
   @Internal
   static boolean isSlow(long tookMs) {

@@ -184,7 +184,7 @@ final class InSyncReplicas {
 
   /** The followers that a clean election may choose, whatever the controller has done meanwhile. */
   Stream<Integer> successors() {
-    return followers.keySet().stream().filter(this::maySucceed);
+    return followers().filter(this::maySucceed);
   }
 
   /** Whether one of them can't be expected to fetch. */
@@ -197,8 +197,30 @@ final class InSyncReplicas {
   long strandedCount() {
     InSyncChanges changes = world.inSyncChanges();
     return changes.isOutOfTouch()
-        ? followers.keySet().stream().filter(this::isInSync).filter(changes::seemsDown).count()
+        ? followers().filter(this::isInSync).filter(changes::seemsDown).count()
         : 0;
+  }
+
+  Stream<Integer> followers() {
+    return followers.keySet().stream();
+  }
+
+  /**
+   * Whether a follower is out of the ISR for a known reason: its replica is offline, or its broker
+   * is out of service and shows no sign of having returned.
+   */
+  boolean isWrittenOff(int follower) {
+    return !counts(follower)
+        && (world.brokers().isInService(follower)
+            ? known.eligibility().isOffline(follower)
+            : !world.inSyncChanges().hasResponded(follower));
+  }
+
+  /** How many followers are neither down nor written off. For times without a controller. */
+  long mayRunCount() {
+    return followers()
+        .filter(it -> !world.inSyncChanges().seemsDown(it) && !isWrittenOff(it))
+        .count();
   }
 
   /** Proposes the set as it is, which the controller accepts from the current leader only. */

@@ -89,14 +89,14 @@ final class LeaderIsolation {
     }
   }
 
-  /** If no other in-sync replica can be running, the leader has no successor and keeps serving. */
+  /** If no other replica can be running, the leader has no successor and keeps serving. */
   boolean isIsolated() {
     boolean isIsolated =
         isDeposed
             || (inSync.size() > 1
                 && world.inSyncChanges().isOutOfTouch()
                 && areFollowersSilent()
-                && inSync.strandedCount() < inSync.size() - 1);
+                && inSync.mayRunCount() > 0);
     if (isIsolated) {
       followers.signal(); // so that a follower's next fetch can clear the alarm
       isAlarmed = true;

@@ -13,14 +13,16 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Delays a read until it is proven that this broker was still the leader when the read arrived,
- * like Raft's ReadIndex. No clock is trusted. Confined to the partition's shard. Either of these is
+ * like Raft's ReadIndex. No clock is trusted. Confined to the partition's shard. Each of these is
  * proof:
  *
  * <ul>
  *   <li>Every electable replica has sent a fetch in this leader epoch after the read arrived. A
  *       fetch's arrival time proves nothing, because it may have waited in a socket. But a follower
  *       has one fetch in flight per connection, so each fetch was sent after the previous response.
- *       While no controller responds, a replica that is found down after the read also counts.
+ *   <li>No controller responds, and every other replica has sent such a fetch or is found down
+ *       after the read. Here replicas outside the ISR count too, because a successor may have added
+ *       one and handed over to it before it stopped.
  *   <li>The controller has accepted an AlterPartition request sent after the read arrived.
  * </ul>
  */
@@ -118,10 +120,12 @@ final class LeadershipProof {
     return Math.max(sentAfter(follower), downAfter.getOrDefault(follower, 0L));
   }
 
-  /** Completes the reads that all currently electable replicas have confirmed. */
+  /** Completes the reads that the followers have confirmed. */
   void settle() {
     if (!reads.isEmpty()) {
-      proveUpTo(inSync.successors().mapToLong(this::confirmed).min().orElse(lastRead));
+      long byFetches = inSync.successors().mapToLong(this::sentAfter).min().orElse(lastRead);
+      long withProbes = inSync.followers().mapToLong(this::confirmed).min().orElse(lastRead);
+      proveUpTo(Math.max(byFetches, withProbes));
     }
   }
 
@@ -159,16 +163,18 @@ final class LeadershipProof {
         });
   }
 
-  private void probeSilentSuccessors() {
+  private void probeSilentFollowers() {
     long number = lastRead;
     lastProbedRead = number;
-    for (int follower : inSync.successors().filter(it -> confirmed(it) < number).toList()) {
+    for (int follower : inSync.followers().filter(it -> confirmed(it) < number).toList()) {
       Stages.watch(
           controller
               .isDown(shard, follower)
               .thenAccept(
                   isDown -> {
-                    if (isDown && !reads.isEmpty()) {
+                    boolean isExcused =
+                        isDown || (!inSync.maySucceed(follower) && inSync.isWrittenOff(follower));
+                    if (isExcused && !reads.isEmpty()) {
                       downAfter.merge(follower, number, Math::max);
                       settle();
                     }
@@ -213,7 +219,7 @@ final class LeadershipProof {
     }
     askController();
     if (controller.isOutOfTouch() && lastProbedRead < lastRead) {
-      probeSilentSuccessors();
+      probeSilentFollowers();
     }
     long nowNs = shard.clock().monotonicNs();
     while (!reads.isEmpty() && nowNs - reads.element().cameNs() > TIMEOUT_NS) {

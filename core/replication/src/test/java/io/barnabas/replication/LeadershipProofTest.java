@@ -30,7 +30,10 @@ class LeadershipProofTest {
   }
 
   private PartitionLeader lead(int minInSync, Integer... isr) {
-    Assignment assignment = new Assignment(SELF, EPOCH, 1, List.of(1, 2, 3), List.of(isr));
+    return lead(minInSync, new Assignment(SELF, EPOCH, 1, List.of(1, 2, 3), List.of(isr)));
+  }
+
+  private PartitionLeader lead(int minInSync, Assignment assignment) {
     return Objects.requireNonNull(cluster.open(terms(assignment, minInSync)).leader());
   }
 
@@ -108,6 +111,35 @@ class LeadershipProofTest {
 
     cluster.grant();
     assertThat(later).isCompleted();
+  }
+
+  /** Broker 2 may have led, added broker 3 to the ISR, and handed over to it. */
+  @Test
+  void aStoppedFollowerIsProofOnlyIfTheReplicaOutsideTheIsrStillFollows() {
+    cluster.isOutOfTouch = () -> true;
+    cluster.down.add(2);
+    PartitionLeader leader = lead(1, 1, 2);
+    CompletableFuture<Void> read = read(leader);
+    cluster.passMs(1_000);
+    assertThat(read).isNotDone();
+
+    fetch(leader, 3, third);
+    fetch(leader, 3, third);
+
+    assertThat(read).isCompleted();
+  }
+
+  @Test
+  void aSuspendedReplicaIsNotExpectedToFollow() {
+    cluster.isOutOfTouch = () -> true;
+    cluster.down.add(2);
+    Eligibility suspended = new Eligibility(List.of(), List.of(3), List.of(), false);
+    CompletableFuture<Void> read =
+        read(lead(1, new Assignment(SELF, EPOCH, 1, List.of(1, 2, 3), List.of(1, 2), suspended)));
+
+    cluster.passMs(1_000);
+
+    assertThat(read).isCompleted();
   }
 
   @Test

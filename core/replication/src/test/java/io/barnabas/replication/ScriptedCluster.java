@@ -50,6 +50,7 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
   final SimulatedWorld world = new SimulatedWorld(1);
   final SimulatedProcess process = world.start(world.newVolume(DATA), 1);
   final Set<Integer> inService = new HashSet<>(Set.of(1, 2, 3));
+  final Set<Integer> down = new HashSet<>();
   final List<Proposal> proposals = new ArrayList<>();
   final List<CompletableFuture<Decision>> decisions = new ArrayList<>();
   final List<PartitionFollower> followers = new ArrayList<>();
@@ -131,6 +132,16 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
   @Override
   public boolean isOutOfTouch() {
     return isOutOfTouch.getAsBoolean();
+  }
+
+  @Override
+  public boolean seemsDown(int broker) {
+    return down.contains(broker);
+  }
+
+  @Override
+  public CompletionStage<Boolean> isDown(Shard asker, int broker) {
+    return CompletableFuture.completedStage(seemsDown(broker));
   }
 
   /** The ids in the set that was proposed last. */

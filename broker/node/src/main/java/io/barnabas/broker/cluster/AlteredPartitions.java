@@ -43,6 +43,11 @@ record AlteredPartitions(
   }
 
   @Override
+  public boolean hasResponded(int broker) {
+    return peers.hasResponded(broker);
+  }
+
+  @Override
   public void onPresumedDeposed(TopicPartition partition, int leaderEpoch) {
     controller.referrals().onRefusal(partition, leaderEpoch);
   }

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects which other brokers are down while no controller is reachable. A broker counts as down if
@@ -38,10 +39,11 @@ final class StoppedPeers {
   /**
    * The result of a probe.
    *
+   * @param hasResponded whether the broker responded to this probe or an earlier one
    * @param contactNs this broker's last contact with the controller; any later contact invalidates
    *     the result
    */
-  private record Finding(boolean isDown, long contactNs) {}
+  private record Finding(boolean isDown, boolean hasResponded, long contactNs) {}
 
   /** {@code onStopped} runs on the home shard when a broker is first found to be down. */
   StoppedPeers(
@@ -73,9 +75,20 @@ final class StoppedPeers {
     return Stages.askLater(asker, home, () -> nextProbe(broker));
   }
 
-  private boolean wasDown(int broker) {
+  /** Whether the broker has responded to a probe since the last contact with the controller. */
+  boolean hasResponded(int broker) {
+    Finding last = validFinding(broker);
+    return last != null && last.hasResponded();
+  }
+
+  private @Nullable Finding validFinding(int broker) {
     Finding last = findings.get(broker);
-    if (last != null && last.contactNs() == heartbeats.contactNs()) {
+    return last != null && last.contactNs() == heartbeats.contactNs() ? last : null;
+  }
+
+  private boolean wasDown(int broker) {
+    Finding last = validFinding(broker);
+    if (last != null) {
       return last.isDown();
     }
     BrokerRegistration registration = image.get().brokers().get(broker);
@@ -103,7 +116,8 @@ final class StoppedPeers {
           case ALIVE -> false;
           case UNKNOWN -> wasDown;
         };
-    findings.put(broker, new Finding(isDown, heartbeats.contactNs()));
+    boolean hasResponded = result == BrokerProbe.Result.ALIVE || hasResponded(broker);
+    findings.put(broker, new Finding(isDown, hasResponded, heartbeats.contactNs()));
     if (isDown && !wasDown) {
       onStopped.run();
     }

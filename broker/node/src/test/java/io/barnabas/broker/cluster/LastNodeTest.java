@@ -45,7 +45,8 @@ class LastNodeTest {
     AT_ONCE,
     POWERED_OFF_AFTER_SHUTDOWN,
     KILLED,
-    KILLED_WHILE_THE_OTHER_IS_DOWN
+    KILLED_WHILE_THE_OTHER_IS_DOWN,
+    KILLED_AFTER_THE_OTHER_HAS_VANISHED
   }
 
   private void start(int minInSync) {
@@ -83,6 +84,11 @@ class LastNodeTest {
       case KILLED -> both.forEach(cluster::kill);
       case KILLED_WHILE_THE_OTHER_IS_DOWN -> {
         inTurn(List.of(first), cluster::stop);
+        cluster.kill(second);
+      }
+      case KILLED_AFTER_THE_OTHER_HAS_VANISHED -> {
+        cluster.vanish(first);
+        pass(15_000);
         cluster.kill(second);
       }
     }
@@ -138,7 +144,8 @@ class LastNodeTest {
     "AT_ONCE, 2, 2, 3, 1",
     "KILLED, 1, 2, 3, 1",
     "KILLED, 2, 2, 3, 1",
-    "KILLED_WHILE_THE_OTHER_IS_DOWN, 2, 2, 3, 1"
+    "KILLED_WHILE_THE_OTHER_IS_DOWN, 2, 2, 3, 1",
+    "KILLED_AFTER_THE_OTHER_HAS_VANISHED, 2, 2, 3, 1"
   })
   void theLastNodeServesCommittedOffsetsAndEndOffsets(
       Ending how, int minInSync, int first, int second, int last) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.SimulatedQuorum;
+import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.TransactionalProducer;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.environment.simulated.Delays;
@@ -33,6 +34,10 @@ import io.barnabas.protocol.message.DescribeTransactionsRequest;
 import io.barnabas.protocol.message.DescribeTransactionsResponse;
 import io.barnabas.protocol.message.EndTxnRequest;
 import io.barnabas.protocol.message.EndTxnResponse;
+import io.barnabas.protocol.message.FetchRequest;
+import io.barnabas.protocol.message.FetchRequest.FetchPartition;
+import io.barnabas.protocol.message.FetchRequest.FetchTopic;
+import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.ListGroupsRequest;
 import io.barnabas.protocol.message.ListGroupsResponse;
 import io.barnabas.protocol.message.ListOffsetsRequest;
@@ -49,6 +54,7 @@ import io.barnabas.protocol.message.OffsetFetchRequest;
 import io.barnabas.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.barnabas.protocol.message.OffsetFetchResponse;
 import io.barnabas.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
+import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.protocol.message.ReadShareGroupStateSummaryRequest;
 import io.barnabas.protocol.message.ReadShareGroupStateSummaryRequest.PartitionData;
 import io.barnabas.protocol.message.ReadShareGroupStateSummaryRequest.ReadStateSummaryData;
@@ -146,6 +152,39 @@ class StaleReadTest {
     cluster.await(() -> commit(successor, 474) == NONE);
 
     assertThat(fetch(old).errorCode()).isEqualTo(NOT_COORDINATOR.code());
+  }
+
+  /** Node 1 misses that node 3 returns, joins the ISR under node 2, and takes over from it. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSuccessorThatHasHandedOverAndStoppedIsNoProof(boolean wasStoppedCleanly) {
+    SimulatedCluster cluster = start(Map.of());
+    WireClient old = cluster.connect(1);
+    if (wasStoppedCleanly) {
+      cluster.stop(3);
+    } else {
+      cluster.kill(3);
+    }
+    cluster.world().runFor(3_000 * MS_NS);
+    cluster.link(1, SimulatedCluster.CONTROLLER).cut();
+    cluster.link(SimulatedCluster.CONTROLLER, 1).cut();
+    WireClient successor = cluster.connect(2);
+    cluster.await(() -> commit(successor, 473) == NONE);
+    cluster.start(3);
+    cluster.world().runFor(3_000 * MS_NS);
+    cluster.stop(2);
+    WireClient leader = cluster.connect(3);
+    cluster.await(() -> commit(leader, 474) == NONE);
+    assertThat(Topics.error(new Topics(leader).produce(TOPIC, 0, Topics.batch(10))))
+        .isEqualTo(NONE);
+    List<Read<?>> requests = new ArrayList<>(partitionReads());
+    requests.addAll(groupReads());
+    requests.addAll(requestsWithoutProof());
+    // The first request makes node 1 probe its followers.
+    assertThat(fetch(old).errorCode()).isEqualTo(NOT_COORDINATOR.code());
+    cluster.world().runFor(1_000 * MS_NS);
+
+    assertThat(requests).allSatisfy(it -> assertThat(it.error(old)).isEqualTo(it.refusal()));
   }
 
   @ParameterizedTest
@@ -311,6 +350,25 @@ class StaleReadTest {
     return reads;
   }
 
+  /** Returns a fetch at the end of the empty partition, and a produce with {@code acks=1}. */
+  private static List<Read<?>> requestsWithoutProof() {
+    FetchTopic topic =
+        new FetchTopic()
+            .topic(TOPIC)
+            .partitions(List.of(new FetchPartition().partitionMaxBytes(1_000)));
+    return List.of(
+        new Read<FetchResponse>(
+            12,
+            new FetchRequest().topics(List.of(topic)),
+            NOT_LEADER_OR_FOLLOWER,
+            it -> it.responses().getFirst().partitions().getFirst().errorCode()),
+        new Read<ProduceResponse>(
+            9,
+            Topics.request(1, TOPIC, Map.of(0, Topics.batch(10))),
+            NOT_LEADER_OR_FOLLOWER,
+            it -> it.responses().getFirst().partitionResponses().getFirst().errorCode()));
+  }
+
   private static ConsumerGroupHeartbeatRequest heartbeat(int epoch) {
     return new ConsumerGroupHeartbeatRequest().groupId("live").memberId("one").memberEpoch(epoch);
   }
@@ -318,7 +376,7 @@ class StaleReadTest {
   /** Starts three brokers and a dedicated controller, and commits offset 472. */
   private static SimulatedCluster start(Map<String, String> settings) {
     SimulatedCluster cluster = new SimulatedCluster(7, NO_STALLS);
-    NODES.forEach(node -> cluster.await(cluster.begin(node, settings)));
+    NODES.forEach(node -> cluster.start(node, settings));
     WireClient client = cluster.connect(1);
     String minInSync = settings.getOrDefault("min.insync.replicas", "1");
     createTopics(client, minInSync);

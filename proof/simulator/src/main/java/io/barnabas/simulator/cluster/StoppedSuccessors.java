@@ -27,19 +27,8 @@ record StoppedSuccessors(
             node ->
                 node.imageAtEnd()
                     .map(stateIn)
-                    .filter(
-                        it ->
-                            (ledLast(node.id(), it) || handedOn(node.id(), known, it))
-                                && it.leaderEpoch() > known.leaderEpoch())
+                    .filter(it -> ledLast(node.id(), it) && it.leaderEpoch() > known.leaderEpoch())
                     .isPresent());
-  }
-
-  /** Only a successor can have added the later leader to the ISR. */
-  private static boolean handedOn(int broker, PartitionImage known, PartitionImage later) {
-    return broker != known.leader()
-        && known.isr().contains(broker)
-        && later.leader() != PartitionImage.NO_LEADER
-        && !known.isr().contains(later.leader());
   }
 
   /** A controlled shutdown of the last in-sync replica leaves no leader. */
