@@ -69,8 +69,8 @@ final class RestorePointProtocol {
   /**
    * Asks a broker to run one step.
    *
-   * @param value for SAVE, the restore point's number; for END, the time of the newest complete
-   *     point
+   * @param value for END, the time of the newest complete point; otherwise the restore point's
+   *     number, which releases before 0.7.0 send only with SAVE
    * @param text for SAVE, {@link #LIST_ALL} or empty; for END, why this point is not complete
    */
   record Request(Step step, long cutId, long value, String text) {

@@ -1,6 +1,5 @@
 package io.barnabas.replication.follow;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.channel.ClientFetchSession;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
