@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Group commit for segments, on a device that is short of bytes. A <em>round</em> writes all
- * waiting appends to their files, lets the device work on many files at once, and then syncs each.
+ * Group commit for segments, on a device that is short of bytes. A <em>round</em> writes the
+ * waiting appends of some files, lets the device work on many files at once, and then syncs each.
  * The first sync commits the file system's own journal for all of them. A failure affects only the
  * appends to its file.
  */
