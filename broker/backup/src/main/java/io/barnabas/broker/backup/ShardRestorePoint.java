@@ -8,7 +8,7 @@ import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.image.SchemasTopic;
+import io.barnabas.protocol.SchemasTopic;
 import io.barnabas.replication.remote.LogCut;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.barnabas.metadata.acl;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.SchemasTopic;
 
 /**
  * Records that {@code _schemas} belongs to Barnabas's schema registry. A change to that topic
@@ -10,16 +11,14 @@ import io.barnabas.protocol.Principal;
  */
 @Internal
 public final class SchemasClaim {
-  public static final String TOPIC = "_schemas";
-
   /**
    * The claim is an ACL that allows nothing. So every node has it, only an administrator can delete
    * it, and Kafka keeps it. On the topic itself it would end allow.everyone.if.no.acl.found there.
    */
   public static final Acl ACL =
       new Acl(
-          new ResourcePattern(ResourceType.USER, "Registry:" + TOPIC, false),
-          new Principal("Registry", TOPIC),
+          new ResourcePattern(ResourceType.USER, "Registry:" + SchemasTopic.NAME, false),
+          new Principal("Registry", SchemasTopic.NAME),
           HostPattern.of("*"),
           Operation.DESCRIBE_TOKENS,
           true);
@@ -28,7 +27,7 @@ public final class SchemasClaim {
 
   static boolean covers(Acls acls, Operation operation, ResourceType type, String name) {
     return type == ResourceType.TOPIC
-        && name.equals(TOPIC)
+        && name.equals(SchemasTopic.NAME)
         && changesTopic(operation)
         && acls.contains(ACL);
   }

@@ -3,12 +3,12 @@ package io.barnabas.metadata.controller;
 import static io.barnabas.metadata.image.ClusterState.SCHEMA_DELETIONS;
 
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.DeletedMirrors;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.SchemasTopic;
 import io.barnabas.protocol.message.DeleteTopicsRequest;
 import io.barnabas.protocol.message.DeleteTopicsRequest.DeleteTopicState;
 import io.barnabas.protocol.message.DeleteTopicsResponse;

@@ -2,6 +2,7 @@ package io.barnabas.metadata.image;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.SchemasTopic;
 import io.barnabas.protocol.metadata.ConfigRecord;
 import io.barnabas.protocol.metadata.PartitionChangeRecord;
 import io.barnabas.protocol.metadata.RegisterBrokerRecord;

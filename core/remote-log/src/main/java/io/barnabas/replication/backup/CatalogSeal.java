@@ -9,6 +9,7 @@ import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.producer.ProducerStates;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.SchemasTopic;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.replication.remote.Attempt;
 import io.barnabas.replication.remote.Catalog;
@@ -87,7 +88,7 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
    * @param restores the number of cluster restores since the restore point, including this one
    */
   public static int idGapsOf(String topic, long restores) {
-    return topic.equals("_schemas") ? Math.clamp(restores, 1, MAX_ID_GAPS) : 0;
+    return topic.equals(SchemasTopic.NAME) ? Math.clamp(restores, 1, MAX_ID_GAPS) : 0;
   }
 
   public static boolean isSealed(Catalog catalog) {

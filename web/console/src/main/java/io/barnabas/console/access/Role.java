@@ -15,7 +15,7 @@ import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 import static io.barnabas.metadata.acl.ResourceType.USER;
 
-import io.barnabas.metadata.image.SchemasTopic;
+import io.barnabas.protocol.SchemasTopic;
 import java.util.Locale;
 import java.util.Set;
 

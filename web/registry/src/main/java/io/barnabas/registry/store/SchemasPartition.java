@@ -19,6 +19,7 @@ import io.barnabas.environment.Outbound;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.SchemasTopic;
 import io.barnabas.protocol.channel.Fetches;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchRequest.FetchPartition;
@@ -46,7 +47,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * ClientException}, and the caller decides whether to retry.
  */
 final class SchemasPartition {
-  static final String TOPIC = "_schemas";
+  static final String TOPIC = SchemasTopic.NAME;
   static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
 
   /** Kept short, so that a hung leader is abandoned by the time the controller has replaced it. */

@@ -1,10 +1,10 @@
 package io.barnabas.broker.mirror.early;
 
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.metadata.mirror.NameFilter;
+import io.barnabas.protocol.SchemasTopic;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.HashMap;
 import java.util.HashSet;

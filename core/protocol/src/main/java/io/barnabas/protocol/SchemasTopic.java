@@ -1,12 +1,11 @@
-package io.barnabas.metadata.image;
+package io.barnabas.protocol;
 
 import io.barnabas.environment.Internal;
-import io.barnabas.metadata.acl.SchemasClaim;
 
 /** The schema registry's log, which deletion, backup, mirroring and roles treat specially. */
 @Internal
 public final class SchemasTopic {
-  public static final String NAME = SchemasClaim.TOPIC;
+  public static final String NAME = "_schemas";
 
   private SchemasTopic() {}
 }
