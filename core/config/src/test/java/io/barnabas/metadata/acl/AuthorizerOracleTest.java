@@ -191,6 +191,24 @@ class AuthorizerOracleTest {
     }
   }
 
+  /** After a rollback, Kafka has the claim as an ordinary ACL. */
+  @Test
+  void theRegistrysClaimChangesNoDecisionOfKafka() {
+    RequestContext ann = context(Principal.ofUser("ann"), InetAddress.getLoopbackAddress());
+    for (boolean allowsWithoutAcls : List.of(true, false)) {
+      Pair pair = new Pair(allowsWithoutAcls);
+      pair.add(SchemasClaim.ACL.toRecord(new Uuid(1, 1)));
+      for (ResourceType type : ResourceType.values()) {
+        for (Operation operation : Operation.values()) {
+          for (String name : List.of("_schemas", "User:ann", ResourceType.CLUSTER_NAME)) {
+            assertThat(isAllowedByKafka(pair, ann, operation, type, name))
+                .isEqualTo(allowsWithoutAcls);
+          }
+        }
+      }
+    }
+  }
+
   @Test
   void theIdsAreKafkas() {
     for (Operation operation : Operation.values()) {

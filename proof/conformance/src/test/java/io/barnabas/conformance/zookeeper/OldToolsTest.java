@@ -14,10 +14,17 @@ import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -136,6 +143,13 @@ class OldToolsTest {
                 .toList())
         .all()
         .get();
+    // Kafka 2.8 does not know the resource type of the schema registry's claim.
+    var claim =
+        new AclBinding(
+            new ResourcePattern(ResourceType.USER, "Registry:_schemas", PatternType.LITERAL),
+            new AccessControlEntry(
+                "Registry:_schemas", "*", AclOperation.DESCRIBE_TOKENS, AclPermissionType.ALLOW));
+    admin.createAcls(List.of(claim)).all().get();
     assertThat(OldKafka.V2_8.tool(acls + " --list"))
         .contains("name=shop., patternType=PREFIXED", "User:bob", "DESCRIBE_CONFIGS")
         .doesNotContain("WRITE");
