@@ -136,13 +136,17 @@ class CutOffNodeTest {
   @Test
   void theSurvivorOfTwoMachinesIsNotCutOffOnceAClientReachesIt() {
     startCombined();
+    var observed = cluster.broker(3).observed();
+    assertThat(observed.whyNotCaughtUp()).isEmpty();
     cluster.vanish(1);
     cluster.vanish(2);
-    cluster.world().runFor(12 * SECOND_NS);
+    cluster.await(cluster.broker(3).metrics()::isCutOff);
+    assertThat(observed.whyBroken()).isPresent();
 
     cluster.connect(3).send(12, new MetadataRequest().topics(List.of()));
     cluster.world().runFor(4 * SECOND_NS);
 
+    assertThat(observed.hasCaughtUp()).isTrue();
     assertThat(cutOffAmong(3)).isEmpty();
   }
 }

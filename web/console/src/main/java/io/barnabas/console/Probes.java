@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -58,14 +57,13 @@ public record Probes(
   }
 
   Routes routes(Logins logins, Supplier<List<GroupLag>> groups, Predicate<Request> isOutside) {
-    AtomicBoolean wasInSync = new AtomicBoolean();
     return new Routes()
         .get(
             "/metrics",
             logins.forPrograms(request -> metrics(groups.get(), Sight.of(request)), isOutside))
         .get("/health", _ -> probe(broker.whyUnhealthy()))
         .get("/ready", _ -> probe(broker.whyNotReady().or(whyServicesNotReady)))
-        .get("/ready/in-sync", request -> probe(whyNotInSync(request.flag("latch"), wasInSync)));
+        .get("/ready/in-sync", request -> probe(whyNotInSync(request.flag("latch"))));
   }
 
   /**
@@ -73,17 +71,10 @@ public record Probes(
    * controller would fail the probe on all nodes, and an orchestrator might restart them all at
    * once.
    */
-  private Optional<String> whyNotInSync(boolean isLatched, AtomicBoolean wasInSync) {
-    if (isLatched && wasInSync.get()) {
-      Optional<String> fault = broker.whyBroken();
-      wasInSync.set(fault.isEmpty()); // after a fault, the replicas have to catch up again
-      return fault.or(whyServicesNotReady);
-    }
-    Optional<String> why = broker.whyNotReady().or(whyServicesNotReady).or(broker::whyNotCaughtUp);
-    if (why.isEmpty()) {
-      wasInSync.set(true);
-    }
-    return why;
+  private Optional<String> whyNotInSync(boolean isLatched) {
+    return isLatched && broker.hasCaughtUp()
+        ? broker.whyBroken().or(whyServicesNotReady)
+        : broker.whyNotReady().or(whyServicesNotReady).or(broker::whyNotCaughtUp);
   }
 
   private Answer metrics(List<GroupLag> groups, Sight sight) {

@@ -53,6 +53,7 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   private final Supplier<Accounts> accounts;
   private final LastResult<PartitionFaults> lastFaults = new LastResult<>();
   private volatile boolean hasCaughtUp;
+  private volatile boolean wasCutOff;
 
   /**
    * How the console reaches brokers.
@@ -181,7 +182,7 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   @Override
   public Optional<String> whyBroken() {
     if (metrics.isCutOff()) {
-      hasCaughtUp = false;
+      wasCutOff = true;
       return Optional.of("this node is cut off from its cluster");
     }
     return metrics.health(config).whyBroken();
@@ -195,11 +196,22 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   /** Holds once after a start or a cut-off: a slow leader must not make its followers unready. */
   @Override
   public Optional<String> whyNotCaughtUp() {
-    Optional<String> why = hasCaughtUp ? Optional.empty() : metrics.health(config).whyOutOfSync();
+    Optional<String> why = hasCaughtUp() ? Optional.empty() : metrics.health(config).whyOutOfSync();
     if (why.isEmpty()) {
       hasCaughtUp = true;
     }
     return why;
+  }
+
+  /** The latch holds while no controller responds, for a survivor that only seemed cut off. */
+  @Internal
+  @Override
+  public boolean hasCaughtUp() {
+    if (wasCutOff && metrics.reachesController()) {
+      hasCaughtUp = false;
+      wasCutOff = false;
+    }
+    return hasCaughtUp;
   }
 
   @Override

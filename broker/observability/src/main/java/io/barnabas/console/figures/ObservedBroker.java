@@ -70,6 +70,12 @@ public interface ObservedBroker extends ObservedCluster, ConsoleHost {
     return Optional.of("this broker does not report its replicas");
   }
 
+  /** Whether {@link #whyNotCaughtUp} has passed since the start, or since a cut-off ended. */
+  @Internal
+  default boolean hasCaughtUp() {
+    return false;
+  }
+
   /** One for each link of the cluster. Waits for all shards if there are any. */
   @Internal
   default List<MirrorLinkMetrics> mirrors() {
