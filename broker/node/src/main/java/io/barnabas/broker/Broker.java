@@ -12,7 +12,6 @@ import io.barnabas.broker.feature.NodeFeatures;
 import io.barnabas.broker.handler.ListenerNames;
 import io.barnabas.broker.metrics.BrokerMetrics;
 import io.barnabas.broker.metrics.CountedListener;
-import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.broker.quota.AddressQuota;
 import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.request.RequestDispatcher;
@@ -225,14 +224,13 @@ public final class Broker {
       OpenListeners listeners,
       ControllerEndpoint controller) {
     AuditLog audit = controller.audit();
-    // What the console reads for itself is no traffic that anybody wants to know of.
     ConnectionAcceptor inner =
         connection ->
             new RequestDispatcher(
                 apis.forEverybody(),
                 connection,
                 Principal.ANONYMOUS,
-                new ShardMetrics(connection.shard()));
+                metrics.of(connection.shard()).ofAppendsOnly());
     return new Views(
         new InnerView(
             config,

@@ -40,6 +40,7 @@ public final class ShardMetrics {
   private final Map<String, ConnectionCounts> listeners = new HashMap<>();
   private long queuedRequests;
   private long frames;
+  private ShardMetrics appends = this;
   private @Nullable FetchSessions fetchSessions;
 
   /** Counters whose topics nobody asks for: they are dropped when there are many. */
@@ -51,6 +52,14 @@ public final class ShardMetrics {
   ShardMetrics(Shard shard, Predicate<String> exists) {
     this.exists = exists;
     this.shard = shard;
+  }
+
+  /** Counters for the console: its writes count here, and what it reads for itself nowhere. */
+  @Internal
+  public ShardMetrics ofAppendsOnly() {
+    ShardMetrics own = new ShardMetrics(shard);
+    own.appends = this;
+    return own;
   }
 
   /** A request has been answered, or ended without an answer. */
@@ -169,8 +178,8 @@ public final class ShardMetrics {
 
   /** A client's batch is in the log of a partition. */
   public void onAppended(String topic, long messages, long bytes) {
-    allTopics.appended(messages, bytes);
-    of(topic).appended(messages, bytes);
+    appends.allTopics.appended(messages, bytes);
+    appends.of(topic).appended(messages, bytes);
   }
 
   /** A client's batch was refused. */
