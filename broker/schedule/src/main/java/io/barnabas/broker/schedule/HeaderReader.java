@@ -119,10 +119,21 @@ final class HeaderReader {
     isIdInherited =
         hasKeyedIds
             && kind != Kind.CANCEL
-            && id != null
             && values[SOURCE] != null
-            && id.equals(decodedId(values[SOURCE_ID]))
+            && hasSourceId()
             && !surroundSource(record, ScheduleHeaders.ID, ScheduleHeaders.ID);
+  }
+
+  /**
+   * Only Spring's JSON envelope changes an id that is passed on. Any other new spelling is the
+   * application's own, and stored records rely on its replacing.
+   */
+  private boolean hasSourceId() {
+    return id != null
+        && idAsSent != null
+        && (idAsSent.get(idAsSent.position()) == '{'
+            ? id.equals(decodedId(values[SOURCE_ID]))
+            : idAsSent.equals(values[SOURCE_ID]));
   }
 
   private static @Nullable ByteBuffer decodedId(@Nullable ByteBuffer value) {

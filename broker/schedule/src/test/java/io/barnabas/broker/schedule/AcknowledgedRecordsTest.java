@@ -136,12 +136,35 @@ class AcknowledgedRecordsTest {
   }
 
   @Test
-  void anIdIsInheritedInAnotherSpelling() {
+  void aFollowUpThatSpellsItsIdAnewReplacesAsInTheLastRelease() {
+    create(1);
+    client.send(0, "k", "first", "delay=0 id=\"a\"");
+    broker.runForMs(2_000);
+    client.send(0, "k", "replaced", "delay=5s id=a");
+    followUp(client.records("now", 0).getLast(), "next", "delay=5s id=a", 1);
+    restart();
+    broker.runForMs(6_000);
+    assertThat(client.delivered(1)).containsExactly("first", "next");
+  }
+
+  @Test
+  void anIdThatOnlyResemblesSpringsEnvelopeIsTakenAsItIs() {
+    String id = "{\"headerValue\":\"=a==\",\"untrustedType\":\"shop.Id\"}";
+    create(1);
+    client.send(0, "k", "replaced", "delay=5s id=" + id);
+    client.send(0, "k", "kept", "delay=5s id=" + id);
+    broker.runForMs(6_000);
+    assertThat(client.delivered(1)).containsExactly("kept");
+  }
+
+  @Test
+  void anIdIsInheritedInSpringsEnvelope() {
+    String envelope = "{\"headerValue\":\"ImEi\",\"untrustedType\":\"shop.Id\"}";
     create(1);
     client.send(0, "k", "first", "delay=0 id=\"a\"");
     broker.runForMs(2_000);
     client.send(0, "k", "pending", "delay=5s id=a");
-    followUp(client.records("now", 0).getLast(), "next", "delay=5s id=a", 1);
+    followUp(client.records("now", 0).getLast(), "next", "delay=5s id=" + envelope, 1);
     broker.runForMs(6_000);
     assertThat(client.delivered(1)).containsExactly("first", "pending", "next");
   }

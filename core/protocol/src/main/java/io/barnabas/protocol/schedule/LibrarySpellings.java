@@ -47,7 +47,8 @@ final class LibrarySpellings {
 
   /** Spring forwards a header whose class it does not trust, such as Instant, in this envelope. */
   private static final Pattern SPRING_ENVELOPE =
-      Pattern.compile("\"headerValue\":\"((?:[A-Za-z0-9+/=]{4}){1,500})\"");
+      Pattern.compile(
+          "\"headerValue\":\"((?:X{4}){0,499}XX(?:XX|X=|==))\"".replace("X", "[A-Za-z0-9+/]"));
 
   private static final Pattern JSON_ESCAPE = Pattern.compile("\\\\([\"\\\\/])");
 
