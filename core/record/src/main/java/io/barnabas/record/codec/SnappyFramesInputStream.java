@@ -20,9 +20,16 @@ final class SnappyFramesInputStream extends BlockInputStream {
   /** A snappy copy element of 3 bytes makes at most 64, so no block grows more than this. */
   private static final int MAX_EXPANSION = 22;
 
-  /** Mimir, Tempo and Loki send batches of up to 16 MB, which every heap must take. */
+  /**
+   * One block on each core may take a quarter of the heap together. Mimir, Tempo and Loki send
+   * batches of up to 16 MB, which every heap must take; a small heap has few shards.
+   */
   private static final long MAX_HISTORY_BYTES =
-      Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 16);
+      Math.max(
+          16 << 20,
+          Runtime.getRuntime().maxMemory()
+              / 4
+              / Math.max(4, Runtime.getRuntime().availableProcessors()));
 
   private final ByteBuffer packed;
   private final boolean bare;
