@@ -1,7 +1,10 @@
 package io.barnabas.environment;
 
+import io.barnabas.environment.OutboundConnection.LentFrame;
 import io.barnabas.environment.task.Supervisor;
+import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A serial executor and all that it owns (design rule 2): its connections, partitions and state
@@ -70,6 +73,15 @@ public interface Shard extends Executor {
   /** The budget of the whole process. Any thread. */
   default ResourceBudget budget() {
     return ResourceBudget.DEFAULT;
+  }
+
+  /**
+   * Allocates heap for stored batches of any size, and keeps room for one copy until the release.
+   * Returns null if the heap is too full; the caller then tries again later. Any thread.
+   */
+  @Internal
+  default @Nullable LentFrame tryAllocate(int bytes) {
+    return LentFrame.owned(ByteBuffer.allocate(bytes));
   }
 
   /** The heap for state of the whole process; by default each caller has its own. Any thread. */

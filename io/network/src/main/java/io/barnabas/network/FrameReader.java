@@ -63,6 +63,11 @@ final class FrameReader {
     return unparsedBytes() + (large == null ? 0 : large.arrivedBytes());
   }
 
+  /** How long the unfinished frame has been on the heap; 0 if it is not there. */
+  long heapHeldMs(long nowNs) {
+    return large == null ? 0 : (nowNs - large.beganNs) / 1_000_000;
+  }
+
   private int unparsedBytes() {
     return memory == null ? 0 : memory.filled() - parsed;
   }

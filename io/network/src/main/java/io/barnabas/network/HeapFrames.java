@@ -2,10 +2,12 @@ package io.barnabas.network;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Exchange.Shortage;
+import io.barnabas.environment.OutboundConnection.LentFrame;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.network.RequestMemory.Waiter;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
+import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lends free heap to frames that are too large for direct memory. A frame gets all its memory at
  * once, so partly read frames never wait for each other. Connections are served in the order in
- * which they ask. Thread-safe.
+ * which they ask. Large batches that are read from disk draw on the same heap. Thread-safe.
  *
  * <p>The free heap is measured, not budgeted: the process exits if an allocation fails, and a frame
  * that was given back may still be reachable.
@@ -24,7 +26,7 @@ final class HeapFrames {
   private static final int MAX_ATTEMPTS = 3;
   private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(900);
 
-  private final ResourceBudget budget;
+  final ResourceBudget budget;
   private final Clock clock;
   private final LongSupplier room;
   private final Runnable collector;
@@ -32,6 +34,7 @@ final class HeapFrames {
   private long lentBytes;
   private int failedAttempts;
   private long failedNs;
+  private long nextCollectionNs = Long.MIN_VALUE;
 
   /** A longer frame is a {@link LargeFrame}. */
   final long maxDirectBytes;
@@ -109,6 +112,26 @@ final class HeapFrames {
     return true;
   }
 
+  /** See {@link io.barnabas.environment.Shard#tryAllocate}. */
+  @Nullable LentFrame tryAllocate(int bytes) {
+    return bytes <= budget.perShard(ResourceBudget.Share.DECOMPRESSION) / 2
+        ? LentFrame.owned(ByteBuffer.allocate(bytes))
+        : tryLend(bytes);
+  }
+
+  private synchronized @Nullable LentFrame tryLend(int bytes) {
+    long neededBytes = lentBytes + bytes;
+    if (room.getAsLong() < neededBytes && clock.monotonicNs() >= nextCollectionNs) {
+      collector.run();
+      nextCollectionNs = clock.monotonicNs() + (room.getAsLong() < neededBytes ? RETRY_NS : 0);
+    }
+    if (room.getAsLong() < neededBytes) {
+      return null;
+    }
+    lentBytes += bytes;
+    return new LentFrame(ByteBuffer.allocate(bytes), () -> giveBack(bytes));
+  }
+
   private LargeFrame begin(int frameBytes, @Nullable String limit, Waiter waiter) {
     long bytes = limit == null ? frameBytes : LargeFrame.OUTLINE_BYTES;
     Shortage shortage =
@@ -118,7 +141,8 @@ final class HeapFrames {
                 "%d bytes do not fit the broker's %s. Give the broker a larger heap"
                     .formatted(frameBytes, limit),
                 frameBytes > budget.largestHeapFrame());
-    LargeFrame frame = new LargeFrame(frameBytes, shortage, () -> giveBack(bytes));
+    LargeFrame frame =
+        new LargeFrame(frameBytes, shortage, clock.monotonicNs(), () -> giveBack(bytes));
     lentBytes += bytes;
     forget(waiter);
     return frame;

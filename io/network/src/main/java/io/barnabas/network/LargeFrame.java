@@ -22,7 +22,10 @@ final class LargeFrame {
   /** Why the frame is not kept whole; null if it is. */
   final @Nullable Shortage shortage;
 
-  LargeFrame(int lengthBytes, @Nullable Shortage shortage, Runnable giveBack) {
+  final long beganNs;
+
+  LargeFrame(int lengthBytes, @Nullable Shortage shortage, long beganNs, Runnable giveBack) {
+    this.beganNs = beganNs;
     this.lengthBytes = lengthBytes;
     this.shortage = shortage;
     this.giveBack = giveBack;

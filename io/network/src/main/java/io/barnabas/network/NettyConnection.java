@@ -31,6 +31,9 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
   /** How long a client may hold memory without progress while others need it. */
   private static final long MAX_STALL_MS = 5_000;
 
+  /** How long an upload may hold the heap while others wait: well below the ISR's time limit. */
+  private static final long MAX_HEAP_UPLOAD_MS = 10_000;
+
   private final ConnectionSlot slot;
   private final long id;
   private final Channel channel;
@@ -338,7 +341,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
   }
 
   /** Closes the connection if it is idle for too long, or stalls on memory that others need. */
-  void sweep(long nowNs, boolean areRequestsWaiting) {
+  void sweep(long nowNs, boolean areRequestsWaiting, boolean isHeapWanted) {
     boolean hasMoved = progress.hasMoved(channel);
     if (hasMoved) {
       lastActivityNs = nowNs;
@@ -356,6 +359,8 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
     } else if (readProgress.stalledMs(reader.pendingBytes(), nowNs) >= MAX_STALL_MS
         && areRequestsWaiting) {
       evict("it does not finish its request, and others need the memory");
+    } else if (isHeapWanted && reader.heapHeldMs(nowNs) >= MAX_HEAP_UPLOAD_MS) {
+      evict("its large request arrives slowly, and others need the heap. Send smaller requests");
     }
   }
 

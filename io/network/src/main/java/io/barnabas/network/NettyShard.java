@@ -3,6 +3,7 @@ package io.barnabas.network;
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Disk;
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.OutboundConnection.LentFrame;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
@@ -11,6 +12,7 @@ import io.barnabas.environment.Timers;
 import io.barnabas.environment.task.Supervisor;
 import io.netty.channel.EventLoop;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A shard on a Netty event loop. A task given from another thread costs one queue entry while a
@@ -24,8 +26,8 @@ public final class NettyShard implements Shard {
   private final Timers timers;
   private final Supervisor supervisor;
   private final Disk disk;
-  private final ResourceBudget budget;
   private final StateMemory stateMemory;
+  final HeapFrames heap;
 
   NettyShard(
       int index,
@@ -33,9 +35,9 @@ public final class NettyShard implements Shard {
       Clock clock,
       Randomness randomness,
       Function<? super NettyShard, ? extends Disk> disks,
-      ResourceBudget budget,
+      HeapFrames heap,
       StateMemory stateMemory) {
-    this.budget = budget;
+    this.heap = heap;
     this.stateMemory = stateMemory;
     this.index = index;
     this.loop = loop;
@@ -127,7 +129,13 @@ public final class NettyShard implements Shard {
 
   @Override
   public ResourceBudget budget() {
-    return budget;
+    return heap.budget;
+  }
+
+  @Internal
+  @Override
+  public @Nullable LentFrame tryAllocate(int bytes) {
+    return heap.tryAllocate(bytes);
   }
 
   @Internal

@@ -53,13 +53,13 @@ public final class NettyShards implements AutoCloseable {
       ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
     }
     StateMemory memory = new StateMemory(budget);
+    HeapFrames heap = new HeapFrames(budget, clock);
     ShardThreads threads =
         new ShardThreads(count, index -> "shard-" + index, Thread.currentThread().isDaemon());
     List<NettyShard> shards = new ArrayList<>(count);
     for (int index = 0; index < count; index++) {
       ShardLoop loop = threads.loop(index);
-      shards.add(
-          new NettyShard(index, loop, clock, randomness.apply(index), disks, budget, memory));
+      shards.add(new NettyShard(index, loop, clock, randomness.apply(index), disks, heap, memory));
     }
     return new NettyShards(List.copyOf(shards), threads);
   }
@@ -73,10 +73,11 @@ public final class NettyShards implements AutoCloseable {
       String name, Clock clock, Randomness randomness, Disk disk) {
     ShardThreads threads = new ShardThreads(1, _ -> name, true);
     ShardLoop loop = threads.loop(0);
-    ResourceBudget budget = ResourceBudget.DEFAULT;
+    HeapFrames heap = new HeapFrames(ResourceBudget.DEFAULT, clock);
     return new NettyShards(
         List.of(
-            new NettyShard(0, loop, clock, randomness, _ -> disk, budget, new StateMemory(budget))),
+            new NettyShard(
+                0, loop, clock, randomness, _ -> disk, heap, new StateMemory(heap.budget))),
         threads);
   }
 

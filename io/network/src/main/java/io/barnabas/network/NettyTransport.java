@@ -66,7 +66,6 @@ public final class NettyTransport implements TlsCapableTransport {
     ResourceBudget budget = shards.all().getFirst().budget();
     allocator = NetworkMemory.allocator(budget);
     responses = new ResponseMemory(budget.of(Share.RESPONSES));
-    HeapFrames heap = new HeapFrames(budget, shards.all().getFirst().clock());
     long strangersBytes =
         Math.min(MAX_STRANGERS_BYTES, processLimits.maxRequestBytes() / 4 / shards.all().size());
     connections =
@@ -74,12 +73,7 @@ public final class NettyTransport implements TlsCapableTransport {
             .map(
                 shard ->
                     new ShardConnections(
-                        shard,
-                        memory,
-                        answerMemory,
-                        heap,
-                        responses,
-                        new Strangers(strangersBytes)))
+                        shard, memory, answerMemory, responses, new Strangers(strangersBytes)))
             .toList();
     admission = new Admission(ConnectionQuotas.of(processLimits), connections);
   }

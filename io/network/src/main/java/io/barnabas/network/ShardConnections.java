@@ -17,7 +17,6 @@ final class ShardConnections {
   private final NettyShard shard;
   private final ShardMemory memory;
   private final ShardMemory answerMemory;
-  private final HeapFrames heap;
   private final Strangers strangers;
   private final SlowReaders slowReaders;
   private final TurnEnd turnEnd;
@@ -29,14 +28,12 @@ final class ShardConnections {
       NettyShard shard,
       RequestMemory memory,
       RequestMemory answerMemory,
-      HeapFrames heap,
       ResponseMemory responses,
       Strangers strangers) {
     slowReaders = new SlowReaders(responses);
     this.shard = shard;
     this.memory = new ShardMemory(memory, shard.budget().shards());
     this.answerMemory = new ShardMemory(answerMemory, shard.budget().shards());
-    this.heap = heap;
     this.strangers = strangers;
     turnEnd = new TurnEnd(shard);
     sweeps = new Tasks(shard).loop("connection sweep", Backoff.fixed(SWEEP_EVERY_MS), this::sweep);
@@ -56,7 +53,7 @@ final class ShardConnections {
   }
 
   HeapFrames heap() {
-    return heap;
+    return shard.heap;
   }
 
   Strangers strangers() {
@@ -91,10 +88,11 @@ final class ShardConnections {
   private CompletionStage<Long> sweep() {
     long nowNs = shard.clock().monotonicNs();
     RequestMemory process = memory.process();
+    boolean isHeapWanted = heap().wakeFirst();
     boolean areRequestsWaiting =
-        heap.wakeFirst() || process.hasWaiters() || process.wakeUps() != seenWakeUps;
+        isHeapWanted || process.hasWaiters() || process.wakeUps() != seenWakeUps;
     seenWakeUps = process.wakeUps();
-    Defects.guardEach(connections, connection -> connection.sweep(nowNs, areRequestsWaiting));
+    Defects.guardEach(connections, it -> it.sweep(nowNs, areRequestsWaiting, isHeapWanted));
     process.wakeIfFree();
     return CompletableFuture.completedStage(connections.isEmpty() ? Task.IDLE : SWEEP_EVERY_MS);
   }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.Clock;
+import io.barnabas.environment.OutboundConnection.LentFrame;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.network.RequestMemory.Waiter;
 import java.util.ArrayList;
@@ -83,6 +84,22 @@ class HeapFramesTest implements Clock {
     assertThat(shortage.reason()).contains("2097152 bytes", "free heap", "larger heap");
     assertThat(shortage.isLasting()).isFalse();
     assertThat(collections).isEqualTo(3);
+  }
+
+  @Test
+  void aLargeReadLeavesRoomForTheCopiesOfOthers() {
+    roomBytes = 5 * MB;
+    LentFrame held = requireNonNull(heap.tryAllocate(3 * MB));
+
+    assertThat(heap.tryAllocate(3 * MB)).isNull();
+    assertThat(heap.tryAllocate(3 * MB)).isNull();
+    assertThat(collections).isOne();
+    assertThat(heap.tryBegin(3 * MB, first)).isNull();
+
+    held.release().run();
+    assertThat(woken).containsExactly("first");
+    roomBytes = 0;
+    assertThat(heap.tryAllocate(MB)).isNotNull();
   }
 
   @Override

@@ -170,6 +170,21 @@ class NetworkBudgetTest {
   }
 
   @Test
+  void aSlowUploadYieldsTheHeapToTheNextLargeFrame() throws Exception {
+    InetSocketAddress port = network.listen(LimitedNetwork.FIRST);
+    TestClient slow = network.connect(port);
+    slow.sendLength(15 * MEGABYTE);
+    slow.send(new byte[8 * MEGABYTE]);
+    network.passSeconds(20);
+    slow.send(new byte[4 * MEGABYTE]);
+
+    // The clock stands still from here, so the upload never counts as stalled.
+    assertThat(call(network.connect(port), TestClient.frame(new byte[9 * MEGABYTE])).get())
+        .isEmpty();
+    assertThat(slow.isClosedByServer()).isTrue();
+  }
+
+  @Test
   void aResponseThatFitsNowhereEndsItsConnectionWithTheRemedy() throws Exception {
     CompletableFuture<IOException> closed = new CompletableFuture<>();
     AnswerHandler handler =

@@ -5,7 +5,9 @@ import io.barnabas.environment.DiskWait;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Outbound;
+import io.barnabas.environment.OutboundConnection.LentFrame;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.VolumeFile;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.LogException;
@@ -166,9 +168,15 @@ final class LeaderShareLog implements ShareLog {
    * The disk may fail between the check and this read. The failure becomes a storage error, which
    * clients retry.
    */
-  private static ByteBuffer load(FileSlice slice) {
-    try {
-      return slice.load();
+  private ByteBuffer load(FileSlice slice) {
+    try (VolumeFile file = slice.file()) {
+      LentFrame room = shard.tryAllocate(slice.sizeBytes());
+      if (room == null) {
+        throw new LogException.StorageFailure("The broker's heap has no room for the batch", null);
+      }
+      room.release().run(); // a large batch is sent without a copy
+      file.read(room.bytes(), slice.position());
+      return room.bytes().flip();
     } catch (IOException e) {
       throw new LogException.StorageFailure("The log can't be read: " + e, e);
     }

@@ -4,6 +4,8 @@ import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -21,6 +23,9 @@ final class CleaningSlices {
   /** The throttle, a shutdown and other disk work get their turn only between slices. */
   private static final int MAX_SLICE_BYTES = 4 << 20;
 
+  /** A wait for the heap keeps other logs from being compacted, so it ends after 10 s. */
+  private static final int MAX_WAITS = 40;
+
   private final Shard shard;
   private final Lane lane;
   private final Supplier<CleanerLimits> limits;
@@ -28,6 +33,7 @@ final class CleaningSlices {
   private long paidNs;
   private double owedBytes;
   private long movedBytes;
+  private int waits;
 
   /**
    * Begins to count now.
@@ -77,13 +83,20 @@ final class CleaningSlices {
     }
     long allowedBytes = (long) (limits.get().maxBytesPerSecond() / 1000 * MAX_PAUSE_MS);
     int bytes = Math.clamp(Math.min(limits.get().sliceBytes(), allowedBytes), 1, MAX_SLICE_BYTES);
-    return lane.submit(volume -> step.slice(volume, bytes)).thenApply(this::onSlice);
+    return lane.submit(volume -> step.slice(volume, bytes)).thenCompose(this::onSlice);
   }
 
-  private boolean onSlice(long moved) {
+  private CompletionStage<Boolean> onSlice(long moved) {
+    if (moved == CleaningStep.NO_ROOM) {
+      return ++waits < MAX_WAITS
+          ? Stages.after(shard, MAX_PAUSE_MS).thenApply(_ -> true)
+          : CompletableFuture.failedStage(
+              new IOException("The heap has no room for a large batch. Give the broker more heap"));
+    }
+    waits = 0;
     movedBytes += Math.max(0, moved);
     owedBytes += Math.max(0, moved);
-    return moved >= 0;
+    return CompletableFuture.completedStage(moved >= 0);
   }
 
   private long pauseMs() {

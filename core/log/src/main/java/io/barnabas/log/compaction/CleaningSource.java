@@ -1,5 +1,6 @@
 package io.barnabas.log.compaction;
 
+import io.barnabas.environment.OutboundConnection.LentFrame;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -13,6 +14,7 @@ import io.barnabas.log.segment.Segment;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,8 @@ final class CleaningSource {
 
   private final List<SegmentCheck> parts;
   private final long cleanedOffset;
+  private final IntFunction<@Nullable LentFrame> heap;
+  private boolean lacksHeap;
   private int current;
   private long position;
   private long nextOffset;
@@ -32,7 +36,9 @@ final class CleaningSource {
   /** Of the current part; its buffer serves all slices. */
   private @Nullable BatchScanner resumed;
 
-  CleaningSource(List<SegmentCheck> parts, long cleanedOffset) {
+  CleaningSource(
+      List<SegmentCheck> parts, long cleanedOffset, IntFunction<@Nullable LentFrame> heap) {
+    this.heap = heap;
     this.cleanedOffset = cleanedOffset;
     this.parts = parts;
   }
@@ -51,7 +57,8 @@ final class CleaningSource {
         sealed.stream()
             .map(segment -> SegmentCheck.of(state, segment, new LeaderEpochs()))
             .toList(),
-        state.integrity().isReplaceable() ? cleanedOffset : Long.MAX_VALUE);
+        state.integrity().isReplaceable() ? cleanedOffset : Long.MAX_VALUE,
+        state.shard()::tryAllocate);
   }
 
   /** Takes the batches of a source. */
@@ -63,15 +70,16 @@ final class CleaningSource {
   /**
    * Hands over the next batches, about so many bytes of them.
    *
-   * @return how many bytes were read
+   * @return how many bytes were read, or {@link CleaningStep#NO_ROOM}
    * @throws MalformedFileException if a batch is damaged
    */
   long read(Volume volume, long aboutBytes, Taker taker) throws IOException {
     long read = 0;
-    while (read < aboutBytes && !isAtEnd()) {
+    lacksHeap = false;
+    while (read < aboutBytes && !isAtEnd() && !lacksHeap) {
       read += readPart(volume, parts.get(current), aboutBytes - read, taker);
     }
-    return read;
+    return lacksHeap && read == 0 ? CleaningStep.NO_ROOM : read;
   }
 
   private long readPart(Volume volume, SegmentCheck part, long aboutBytes, Taker taker)
@@ -109,12 +117,31 @@ final class CleaningSource {
         throw new MalformedFileException(
             part.paths().log(), "the batch at position " + position + " is corrupt");
       }
+      boolean isLarge = header.sizeBytes() > MAX_UNCHECKED_BYTES;
+      LentFrame room = isLarge ? heap.apply(header.sizeBytes()) : null;
+      if (isLarge && room == null) {
+        lacksHeap = true;
+        resumed = null;
+        return;
+      }
       nextOffset = header.nextOffset();
-      if (!taker.take(scanner.whole())) {
+      if (!(room == null ? taker.take(scanner.whole()) : take(log, room, taker))) {
         current = parts.size();
         return;
       }
       position = scanner.end();
+    }
+  }
+
+  private boolean take(VolumeFile log, LentFrame room, Taker taker) throws IOException {
+    try {
+      log.read(room.bytes(), position);
+      if (room.bytes().hasRemaining()) {
+        throw new MalformedFileException(log.path(), "shorter than it was");
+      }
+      return taker.take(RecordBatch.at(room.bytes().flip(), 0));
+    } finally {
+      room.release().run();
     }
   }
 

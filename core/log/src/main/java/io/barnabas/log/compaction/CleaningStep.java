@@ -5,6 +5,9 @@ import java.io.IOException;
 
 /** Work of a cleaning that is done in slices, so that nothing waits for all of it. */
 interface CleaningStep {
+  /** The result of a slice that did nothing, because the heap has no room for the next batch. */
+  long NO_ROOM = -2;
+
   /**
    * Does the next slice. Blocking.
    *
