@@ -58,19 +58,7 @@ class CappedDiskTest {
   }
 
   private PartitionLog open(int partition) {
-    var identity =
-        new LogIdentity(
-            LogFixture.DATA.resolve("topic-" + partition),
-            new TopicPartition("topic", partition),
-            LogFixture.IDENTITY.topicId());
-    return fixture.await(
-        PartitionLog.open(
-            fixture.shard(),
-            identity,
-            CONFIG,
-            StartPoint.UNKNOWN,
-            new LogListener() {},
-            fixture.journal()));
+    return fixture.open(new TopicPartition("topic", partition), CONFIG);
   }
 
   private void start(long seed, int partitions, int inFlight, long pauseMs) {

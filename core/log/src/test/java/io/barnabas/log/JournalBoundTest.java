@@ -39,19 +39,7 @@ class JournalBoundTest {
   }
 
   private PartitionLog open(String topic) {
-    var identity =
-        new LogIdentity(
-            LogFixture.DATA.resolve(topic + "-0"),
-            new TopicPartition(topic, 0),
-            LogFixture.IDENTITY.topicId());
-    return fixture.await(
-        PartitionLog.open(
-            fixture.shard(),
-            identity,
-            CONFIG,
-            StartPoint.UNKNOWN,
-            new LogListener() {},
-            fixture.journal()));
+    return fixture.open(new TopicPartition(topic, 0), CONFIG);
   }
 
   private PartitionLog logWith(String topic, String... values) {

@@ -104,6 +104,14 @@ public final class LogFixture {
     return await(opening(config, start, listener));
   }
 
+  /** Opens another partition's log, with its config as given. */
+  PartitionLog open(TopicPartition name, LogConfig config) {
+    var identity = new LogIdentity(DATA.resolve(name.toString()), name, IDENTITY.topicId());
+    return await(
+        PartitionLog.open(
+            shard(), identity, config, StartPoint.UNKNOWN, new LogListener() {}, journal()));
+  }
+
   private CompletionStage<PartitionLog> opening(
       LogConfig config, StartPoint start, LogListener listener) {
     LogConfig.Flush flush = config.flush();

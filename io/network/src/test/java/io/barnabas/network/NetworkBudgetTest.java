@@ -108,14 +108,7 @@ class NetworkBudgetTest {
     TestClient other = LimitedNetwork.served(LimitedNetwork.served(network.connect(port)));
 
     Future<byte[]> large = call(other, TestClient.frame(new byte[MEGABYTE]));
-    AtomicInteger polls = new AtomicInteger();
-    TestNetwork.await(
-        () -> {
-          network.passSeconds(polls.incrementAndGet() % 2000 == 0 ? 1 : 0);
-          return large.isDone();
-        });
-    assertThat(large.resultNow()).isEmpty();
-    assertThat(stalled.isClosedByServer()).isTrue();
+    assertYieldsInTime(stalled, large);
   }
 
   /** The budget has direct memory for frames of 8 MB. */
@@ -159,14 +152,7 @@ class NetworkBudgetTest {
     assertThat(call(network.connect(port), TestClient.frame(new byte[MEGABYTE])).get()).isEmpty();
     assertThat(large).isNotDone();
 
-    AtomicInteger polls = new AtomicInteger();
-    TestNetwork.await(
-        () -> {
-          network.passSeconds(polls.incrementAndGet() % 2000 == 0 ? 1 : 0);
-          return large.isDone();
-        });
-    assertThat(large.resultNow()).isEmpty();
-    assertThat(stalled.isClosedByServer()).isTrue();
+    assertYieldsInTime(stalled, large);
   }
 
   @Test
@@ -207,6 +193,17 @@ class NetworkBudgetTest {
             .hasMessageContainingAll("62914560 bytes do not fit", "larger heap");
       }
     }
+  }
+
+  private void assertYieldsInTime(TestClient stalled, Future<byte[]> large) throws IOException {
+    AtomicInteger polls = new AtomicInteger();
+    TestNetwork.await(
+        () -> {
+          network.passSeconds(polls.incrementAndGet() % 2000 == 0 ? 1 : 0);
+          return large.isDone();
+        });
+    assertThat(large.resultNow()).isEmpty();
+    assertThat(stalled.isClosedByServer()).isTrue();
   }
 
   private static Future<byte[]> call(TestClient client, byte[] frame) {
