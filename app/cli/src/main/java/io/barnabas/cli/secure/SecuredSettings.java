@@ -35,7 +35,7 @@ record SecuredSettings(BrokerConfig config, String host) {
         throw new ClientException(
             "the listener "
                 + name
-                + " has TLS already, and its certificate would be replaced. Nothing was changed; docs/security.md shows the settings to add");
+                + " has TLS already, and its certificate would be replaced. Nothing was changed; docs/reference/security.md shows the settings to add");
       }
     }
   }

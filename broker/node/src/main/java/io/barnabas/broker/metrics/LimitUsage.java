@@ -90,7 +90,7 @@ final class LimitUsage implements MetricSource {
   private void report(String name, long percent) {
     if (percent >= ObservedBroker.NEAR_LIMIT_PERCENT && warned.add(name)) {
       log.warn(
-          "The limit on {} is {}% used; at 100% new ones are refused. See docs/operations/sizing.md",
+          "The limit on {} is {}% used; at 100% new ones are refused. See docs/reference/sizing.md",
           name, percent);
     } else if (percent < RECOVERED_PERCENT && warned.remove(name)) {
       log.info("The limit on {} is down to {}% used", name, percent);
