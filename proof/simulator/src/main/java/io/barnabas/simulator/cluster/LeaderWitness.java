@@ -56,7 +56,7 @@ final class LeaderWitness {
 
   private void ask(int broker, int epoch) {
     long promisedEnd = partition.history().promisedEnd();
-    Optional<PartitionImage> known = partition.cluster().broker(broker).image().map(this::stateIn);
+    Optional<ClusterImage> known = partition.cluster().broker(broker).image();
     askEnd(
         connections,
         broker,

@@ -254,7 +254,7 @@ final class SimulatedCluster implements Routes {
                     .orElse(null));
     return brokers().stream()
         .filter(it -> shape.brokerPort(it.id()) == port)
-        .flatMap(it -> it.image().map(successors.stateIn()).stream())
+        .flatMap(it -> it.image().stream())
         .anyMatch(successors::mislead);
   }
 

@@ -1,5 +1,6 @@
 package io.barnabas.simulator.cluster;
 
+import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import java.util.function.Function;
@@ -16,19 +17,36 @@ record StoppedSuccessors(
   /** How old a leader's finding may be that a follower is down. */
   private static final long PROBE_NS = 2_500_000_000L;
 
-  /** Whether the limit applies to a leader that knows this state of the partition. */
-  boolean mislead(PartitionImage known) {
-    return hasSuccessorGoneDown(known) && wereAllFollowersDown(known);
+  /** Whether the limit applies to a leader that has this image. */
+  boolean mislead(ClusterImage image) {
+    PartitionImage known = stateIn.apply(image);
+    return known != null && hasSuccessorGoneDown(image, known) && wereAllFollowersDown(known);
   }
 
-  private boolean hasSuccessorGoneDown(PartitionImage known) {
+  private boolean hasSuccessorGoneDown(ClusterImage image, PartitionImage known) {
     return cluster.nodes().stream()
         .anyMatch(
             node ->
                 node.imageAtEnd()
                     .map(stateIn)
-                    .filter(it -> ledLast(node.id(), it) && it.leaderEpoch() > known.leaderEpoch())
+                    .filter(it -> it.leaderEpoch() > known.leaderEpoch())
+                    .filter(
+                        it ->
+                            ledLast(node.id(), it)
+                                || (known.isr().contains(node.id())
+                                    && isUnforeseen(it.leader(), image, known)))
                     .isPresent());
+  }
+
+  /** The old leader needs no proof from a broker that it knows as no replica, or as written off. */
+  private static boolean isUnforeseen(int leader, ClusterImage image, PartitionImage known) {
+    BrokerRegistration broker = image.brokers().get(leader);
+    return leader != PartitionImage.NO_LEADER
+        && !known.isr().contains(leader)
+        && (!known.replicas().contains(leader)
+            || known.replicaSet().isOffline(leader)
+            || broker == null
+            || !broker.isInService());
   }
 
   /** A controlled shutdown of the last in-sync replica leaves no leader. */
