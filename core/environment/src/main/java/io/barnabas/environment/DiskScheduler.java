@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class DiskScheduler {
   private static final long REST_CHECK_MS = 100;
 
+  /** Longer than the pause between two writes of a rebuild. */
+  private static final long URGENT_NS = 1_000_000_000;
+
   private final Clock clock;
   private final Executor exclusive;
   private final DeviceModel device;
@@ -35,6 +38,7 @@ public final class DiskScheduler {
   private int working;
 
   private long updatedNs;
+  private long urgentUntilNs;
   private volatile int pieceBytes = DiskMeter.REQUEST_BYTES;
   private volatile boolean isSlow;
   private volatile boolean writesOnce;
@@ -47,6 +51,7 @@ public final class DiskScheduler {
     this.clock = clock;
     this.exclusive = exclusive;
     updatedNs = clock.monotonicNs();
+    urgentUntilNs = updatedNs;
     device = new DeviceModel(updatedNs);
   }
 
@@ -66,7 +71,7 @@ public final class DiskScheduler {
           backlog.advance(nowNs, queue.hasWaiting(DiskUse.WRITE_BACK));
           writesOnce = backlog.writesOnce();
           isBacklogTooLong = backlog.isTooLong();
-          queue.noteNeededByAppends(writesOnce);
+          queue.noteNeededByAppends(writesOnce || nowNs - urgentUntilNs < 0);
           if (device.advance(nowNs, writesOnce)) {
             pieceBytes = device.pieceBytes();
           }
@@ -77,6 +82,11 @@ public final class DiskScheduler {
   /** Notes a journal on the device, with the size of its files. */
   public void noteJournal(long fileBytes) {
     update(unused -> backlog.noteJournal(fileBytes));
+  }
+
+  /** Notes a write of an urgent rebuild. Housekeeping rests as long as such writes continue. */
+  public void noteUrgentRebuild() {
+    update(nowNs -> urgentUntilNs = nowNs + URGENT_NS);
   }
 
   /** Whether small appends too should bypass the journal, because their second copies lag. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.DiskLoad;
 import io.barnabas.environment.DiskUse;
+import io.barnabas.environment.Shard;
 import io.barnabas.environment.simulated.DiskCaps;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.task.Stages;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +32,7 @@ class CappedDiskTest {
   private final List<Producer> producers = new ArrayList<>();
   private DiskCaps caps = new DiskCaps(CAP, 3_000, 1_000_000);
   private LogFixture fixture;
+  private int scrubTurns;
 
   private final class Producer {
     final PartitionLog log;
@@ -151,6 +154,48 @@ class CappedDiskTest {
     assertThat(bytesPerSecondOver(30)).isGreaterThan(CAP);
     assertThat(load().shortage()).isEqualTo(DiskLoad.Shortage.NONE);
     assertThat(bytesOf(DiskUse.APPEND)).isZero();
+  }
+
+  @Test
+  void theScrubRestsWhileARebuildIsUrgent() {
+    start(1, 1, 0, 0);
+    PartitionLog log = producers.getFirst().log;
+    copyForever(log);
+    scrubForever();
+
+    int beside = scrubTurnsDuringRebuild(log, false);
+    assertThat(scrubTurnsDuringRebuild(log, true)).isBetween(1, beside / 5);
+    assertThat(scrubTurnsDuringRebuild(log, false)).isGreaterThan(beside / 2);
+  }
+
+  private int scrubTurnsDuringRebuild(PartitionLog log, boolean isUrgent) {
+    new BackgroundCopy(log).rebuild(true, isUrgent);
+    scrubTurns = 0;
+    fixture.world.runFor(10 * SECOND_NS);
+    return scrubTurns;
+  }
+
+  private void copyForever(PartitionLog log) {
+    Stages.onSuccess(
+        log.append(LogFixture.batch("x".repeat(500_000)), 0, AppendOrigin.CLIENT),
+        _ -> copyForever(log));
+  }
+
+  private void scrubForever() {
+    Shard shard = fixture.shard();
+    CompletableFuture<Void> read = new CompletableFuture<>();
+    Stages.onSuccess(
+        shard
+            .disk()
+            .scheduler(shard.clock())
+            .turn(shard, DiskUse.SCRUB)
+            .run(
+                () -> {
+                  scrubTurns++;
+                  shard.timers().schedule(20, () -> read.complete(null));
+                  return read;
+                }),
+        _ -> scrubForever());
   }
 
   @Test

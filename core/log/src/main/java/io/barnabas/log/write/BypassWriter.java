@@ -151,6 +151,9 @@ public final class BypassWriter implements LogWriter {
   private CompletionStage<Void> writeOnLanes(WriteStep.Group group) {
     DiskUse use = flusher.state().isRebuilding() ? DiskUse.REBUILD : DiskUse.APPEND;
     boolean waits = use == DiskUse.REBUILD && !flusher.state().isRebuildUrgent();
+    if (use == DiskUse.REBUILD && !waits) {
+      syncs.scheduler().noteUrgentRebuild();
+    }
     return syncs
         .turn(waits ? use : DiskUse.APPEND)
         .run(() -> copyToTail(group).thenCompose(_ -> writeAndSync(group, use)));
