@@ -115,6 +115,21 @@ class JournalBoundTest {
     assertThat(lossAfterACrash().isLikely()).isFalse();
   }
 
+  @Test
+  void theBoundHoldsOverManyShortRuns() {
+    var _ = logWith("locked", "a", "b");
+    lock("locked");
+    for (int run = 0; run < 12; run++) {
+      crash();
+      fill(open("busy"), 2);
+    }
+
+    assertThat(mostFiles).isLessThanOrEqualTo(MAX_FILES + 3);
+    lock();
+    assertThat(valuesOf(open("locked"))).containsExactly("a", "b");
+    assertThat(lossAfterACrash().isLikely()).isFalse();
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aLogThatFailsToFlushHoldsNoOther(boolean restarts) {

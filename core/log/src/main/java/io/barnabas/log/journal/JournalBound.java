@@ -54,7 +54,8 @@ final class JournalBound {
   /** Starts a compaction if one is due, and returns whether {@link #isFull} has changed. */
   boolean update() {
     int backlog = files.backlog();
-    if (backlog < compactionFiles) {
+    // Files of earlier runs count only beyond the bound, since their logs may still be opening.
+    if (backlog < compactionFiles && files.heldFiles() <= maxFiles) {
       failedAt = 0;
     } else if (!isCompacting && failedAt < files.lastSequence()) {
       long flushedByAll = flushed.values().stream().min(Long::compare).orElse(0L);

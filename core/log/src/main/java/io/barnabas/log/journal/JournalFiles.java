@@ -301,6 +301,11 @@ final class JournalFiles {
     return (int) cycling().filter(file -> file.sequence > foundSequence).count();
   }
 
+  /** The {@link #backlog}, and the files of earlier runs that can't be used again yet. */
+  int heldFiles() {
+    return (int) cycling().count();
+  }
+
   /** Plans to compact the file that holds up the others, unless it is newer than the given one. */
   CompactedFile.@Nullable Plan planCompaction(long upToSequence) {
     return cycling()
