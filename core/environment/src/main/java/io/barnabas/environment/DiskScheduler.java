@@ -71,7 +71,7 @@ public final class DiskScheduler {
           backlog.advance(nowNs, queue.hasWaiting(DiskUse.WRITE_BACK));
           writesOnce = backlog.writesOnce();
           isBacklogTooLong = backlog.isTooLong();
-          queue.noteNeededByAppends(writesOnce || nowNs - urgentUntilNs < 0);
+          queue.noteNeededByAppends(writesOnce || isUrgent(nowNs));
           if (device.advance(nowNs, writesOnce)) {
             pieceBytes = device.pieceBytes();
           }
@@ -84,9 +84,13 @@ public final class DiskScheduler {
     update(unused -> backlog.noteJournal(fileBytes));
   }
 
-  /** Notes a write of an urgent rebuild. Housekeeping rests as long as such writes continue. */
+  /** Notes a write of an urgent rebuild, which needs the device as appends do. */
   public void noteUrgentRebuild() {
     update(nowNs -> urgentUntilNs = nowNs + URGENT_NS);
+  }
+
+  private boolean isUrgent(long nowNs) {
+    return nowNs - urgentUntilNs < 0;
   }
 
   /** Whether small appends too should bypass the journal, because their second copies lag. */
@@ -123,9 +127,10 @@ public final class DiskScheduler {
       @Override
       public void count(long bytes) {
         update(
-            unused -> {
+            nowNs -> {
               device.count(use, bytes);
-              backlog.count(use, bytes);
+              backlog.count(
+                  use == DiskUse.REBUILD && isUrgent(nowNs) ? DiskUse.APPEND : use, bytes);
             });
       }
 

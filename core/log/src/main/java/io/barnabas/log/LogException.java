@@ -3,6 +3,7 @@ package io.barnabas.log;
 import io.barnabas.log.producer.Verification;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import java.nio.file.AccessDeniedException;
 import org.jspecify.annotations.Nullable;
 
 /** Tells why a log did not do what it was asked for. */
@@ -155,7 +156,13 @@ public abstract sealed class LogException extends RefusedException {
     private static final long serialVersionUID = 1L;
 
     public StorageFailure(String message, @Nullable Throwable cause) {
-      super(ErrorCode.KAFKA_STORAGE_ERROR, message, cause);
+      super(ErrorCode.KAFKA_STORAGE_ERROR, withRemedy(message, cause), cause);
+    }
+
+    private static String withRemedy(String message, @Nullable Throwable cause) {
+      return cause instanceof AccessDeniedException && message.endsWith(cause.toString())
+          ? message + ". Check the owner and the permissions of that path"
+          : message;
     }
   }
 }

@@ -168,6 +168,20 @@ class CappedDiskTest {
     assertThat(scrubTurnsDuringRebuild(log, false)).isGreaterThan(beside / 2);
   }
 
+  @Test
+  void anUrgentRebuildGetsMostOfASlowDeviceBesideProducers() {
+    caps = new DiskCaps(16_000_000, 375, 8_000_000);
+    start(1, 9, 0, 400);
+    producers.stream().skip(1).forEach(Producer::send);
+    PartitionLog log = producers.getFirst().log;
+    new BackgroundCopy(log).rebuild(true, true);
+    copyForever(log);
+
+    fixture.world.runFor(10 * SECOND_NS);
+
+    assertThat(bytesOf(DiskUse.REBUILD)).isGreaterThan(10 * 16_000_000 / 2.0);
+  }
+
   private int scrubTurnsDuringRebuild(PartitionLog log, boolean isUrgent) {
     new BackgroundCopy(log).rebuild(true, isUrgent);
     scrubTurns = 0;

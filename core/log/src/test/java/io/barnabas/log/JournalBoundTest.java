@@ -55,6 +55,18 @@ class JournalBoundTest {
     failAlso(_ -> Fault.NONE);
   }
 
+  @Test
+  void theLargestFileSizeStillTakesLargeWrites() {
+    fixture = new LogFixture(1, true, new JournalTerms(Long.MAX_VALUE, 8, 1_000), 256 << 10);
+
+    PartitionLog log = open("t");
+
+    fill(log, 1);
+    fill(log, 1);
+
+    assertThat(log.writtenOffset()).isEqualTo(6);
+  }
+
   private void failAlso(FaultPlan plan) {
     fixture.volume.setFaults(
         it -> {

@@ -1,5 +1,6 @@
 package io.barnabas.log.journal;
 
+import static io.barnabas.log.journal.JournalFiles.check;
 import static io.barnabas.log.journal.JournalFormat.BLOCK_BYTES;
 
 import io.barnabas.environment.Volume;
@@ -133,14 +134,16 @@ final class JournalFile {
 
   /** Writes a part of a commit, whole blocks. */
   void write(long position, ByteBuffer blocks) throws IOException {
+    check(position >= endBytes, "a commit is never overwritten");
     file.write(position, blocks);
   }
 
   /** Makes a commit durable, which ends at a position. */
   void commit(long end) throws IOException {
+    check(end > endBytes && end % BLOCK_BYTES == 0, "commits follow each other in whole blocks");
+    check(end < zeroedBytes, "a block follows the last commit");
     file.sync();
     endBytes = end;
-    zeroedBytes = Math.max(zeroedBytes, end);
   }
 
   void close() throws IOException {

@@ -140,6 +140,7 @@ final class JournalFiles {
           new Free(path, 0)); // it may be as it was, and then no younger one may go before it
       throw e;
     }
+    check(inUse.isEmpty() || inUse.getLast().sequence < lastSequence, "files are in order");
     current = begun;
     inUse.add(new Needed(path, lastSequence, Set.of()));
     syncNames(volume);
@@ -189,7 +190,9 @@ final class JournalFiles {
    */
   private void checkpointFreeFiles(Volume volume) throws IOException {
     if (!free.isEmpty()) {
-      free.addFirst(new Free(free.removeFirst().path(), 0));
+      Path next = free.removeFirst().path();
+      free.addFirst(new Free(next, 0));
+      check(inUse.stream().noneMatch(it -> it.path.equals(next)), "a needed file is never reused");
     }
     JournalExtent extent = extent();
     if (checkpointed.firstSequence() != extent.firstSequence()
@@ -201,12 +204,15 @@ final class JournalFiles {
 
   /** To be called before a commit is acknowledged. */
   void noteCommitted(Volume volume, long commitBytes) throws IOException {
-    checkpoint.write(volume, extent());
+    JournalExtent extent = extent();
+    check(
+        extent.lastSequence() == checkpointed.lastSequence(), "a crash can't hide a commit's file");
+    checkpoint.write(volume, extent);
     long step = committedBytes / RESERVE_STEP_BYTES;
     committedBytes += commitBytes;
     if (committedBytes / RESERVE_STEP_BYTES > step) {
       long logs = inUse.stream().mapToInt(file -> file.keys.size()).max().orElse(0);
-      long journalBytes = Math.min(committedBytes, terms.fileBytes() * terms.fileCount());
+      long journalBytes = Math.min(committedBytes, terms.usualBytes());
       long recoveryBytes = Math.min(journalBytes, logs * REPLAY_BYTES_PER_LOG);
       if (recoveryBytes > reservedBytes && new ReserveFile(folder).grow(volume, recoveryBytes)) {
         reservedBytes = recoveryBytes;
@@ -231,6 +237,7 @@ final class JournalFiles {
 
   /** Notes whose entries are in the current file. */
   void need(JournalKey key) {
+    check(isCurrent(inUse.getLast()), "entries go to the newest file");
     inUse.getLast().keys.add(key);
   }
 
@@ -329,9 +336,7 @@ final class JournalFiles {
       volume.delete(CompactedFile.temporaryIn(folder));
       return;
     }
-    if (!plan.keys().containsAll(original.keys)) {
-      throw new IllegalStateException("Invariant violated: " + original.path + " has new logs");
-    }
+    check(plan.keys().containsAll(original.keys), "a closed file gets no entries");
     new DataLossMarker(folder).add(volume, copy.loss());
     Needed compacted = new Needed(newPath(), original.sequence, original.keys);
     compacted.end = copy.end();
@@ -374,6 +379,12 @@ final class JournalFiles {
 
   private boolean isCurrent(Needed file) {
     return current != null && file.sequence == current.sequence();
+  }
+
+  static void check(boolean holds, String invariant) {
+    if (!holds) {
+      throw new IllegalStateException("Invariant violated: " + invariant);
+    }
   }
 
   /** At the end of a run in which all logs were closed in order nothing is left. */

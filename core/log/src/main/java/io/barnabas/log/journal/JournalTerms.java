@@ -1,5 +1,7 @@
 package io.barnabas.log.journal;
 
+import io.barnabas.environment.Internal;
+
 /**
  * The size of a journal.
  *
@@ -18,6 +20,12 @@ public record JournalTerms(long fileBytes, int fileCount, long bypassBytes) {
 
   public JournalTerms(long fileBytes, int fileCount) {
     this(fileBytes, fileCount, DEFAULT_BYPASS_BYTES);
+  }
+
+  /** The size of all files as long as logs keep up. */
+  @Internal
+  public long usualBytes() {
+    return Math.min(fileBytes, Long.MAX_VALUE / fileCount) * fileCount;
   }
 
   /** How many files there may be while logs lag: two to four times as many, as the disk allows. */

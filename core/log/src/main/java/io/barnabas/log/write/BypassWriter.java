@@ -186,13 +186,17 @@ public final class BypassWriter implements LogWriter {
       WriteStep.Group group, DiskUse use, VolumeFile written, @Nullable Throwable error) {
     SegmentWrite again = writeOf(group);
     FileChange earlier = flusher.writeBack().takeForSync();
+    boolean isUrgent = flusher.state().isRebuildUrgent();
     return volume -> {
       if (error != null) {
         throw error instanceof IOException known ? known : new IOException(error);
       }
       try (written) {
         earlier.make(volume);
-        if (use != DiskUse.APPEND) {
+        if (use == DiskUse.REBUILD && isUrgent) {
+          // All at once, or each piece would wait behind the commits of other logs.
+          written.cache().startWriteBack(group.position(), group.sizeBytes());
+        } else if (use == DiskUse.REBUILD) {
           written.cache().writeBack(group.position(), group.endPosition(), volume.meter());
         }
         written.sync();

@@ -65,7 +65,7 @@ public final class ShardJournal {
     this.shard = shard;
     this.journal = journal;
     this.memory = memory;
-    bypassed = new BypassedBytes(journal.terms().fileBytes() * journal.terms().fileCount());
+    bypassed = new BypassedBytes(journal.terms().usualBytes());
     lastSequence = journal.foundSequence();
   }
 

@@ -189,7 +189,7 @@ final class ReplicaEvents implements Replica.Owner {
       return;
     }
     LOG.error(
-        "Partition {} is offline: its disk failed ({}); trying again",
+        "Partition {} is offline, and will be reopened. {}",
         life.partition(),
         failure.getMessage());
     replica.role().release(failure);
