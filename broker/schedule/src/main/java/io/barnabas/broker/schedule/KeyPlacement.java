@@ -36,6 +36,10 @@ final class KeyPlacement {
     return (placement & (KEYED | KEYLESS)) == KEYED;
   }
 
+  static boolean hasKeylessRecords(int placement) {
+    return (placement & KEYED) == 0;
+  }
+
   /** Narrows a placement by one more record in this partition. */
   int with(int placement, @Nullable ByteBuffer key) {
     if (key == null) {

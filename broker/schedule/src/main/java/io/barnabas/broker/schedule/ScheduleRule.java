@@ -303,8 +303,14 @@ final class ScheduleRule implements BatchRule {
 
   private void prepareOtherPartitions(BatchIds batch) {
     PartitionSchedule schedule = shard.schedules().get(route.source());
-    if (schedule == null && route.sourcePartitions() > 1) {
-      // Batches that waited for the election come before the schedule has started.
+    boolean mayLackKey = hasKeyedIds && batch.keylessCancellation >= 0;
+    // Batches that waited for the election come before the schedule has started. Only the whole log
+    // shows that all records have keys.
+    if (schedule == null
+        ? route.sourcePartitions() > 1 || mayLackKey
+        : mayLackKey
+            && schedule.isLoading()
+            && !KeyPlacement.hasKeylessRecords(schedule.others.placementOfTopic())) {
       throw new Undecided(
           startWaits++ < MAX_START_WAITS
               ? shard.pause()
@@ -323,10 +329,7 @@ final class ScheduleRule implements BatchRule {
                 throw new Undecided(done.thenRun(() -> prepared = schedule));
               });
     }
-    if (hasKeyedIds
-        && batch.keylessCancellation >= 0
-        && !schedule.isLoading()
-        && KeyPlacement.hasOnlyKeyedRecords(schedule.others.placementOfTopic())) {
+    if (mayLackKey && KeyPlacement.hasOnlyKeyedRecords(schedule.others.placementOfTopic())) {
       refuse(
           batch.keylessCancellation,
           "a cancellation needs a key, the one that its record was scheduled with");

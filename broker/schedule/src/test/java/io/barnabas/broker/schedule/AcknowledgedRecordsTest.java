@@ -267,13 +267,21 @@ class AcknowledgedRecordsTest {
   @Test
   void aCancellationNeedsAKeyOnlyIfRecordsHaveOne() {
     create(1);
-    broker.runForMs(100); // a schedule that is still loading can't tell that all records have keys
     client.send(0, "k", "keyed", "delay=5s id=a");
     assertThat(client.offer(0, batch(null, null, headers("cancel=a")))).contains("needs a key");
     client.send(0, null, "keyless", "delay=5s id=a");
     client.send(0, null, null, "cancel=a");
     broker.runForMs(6_000);
     assertThat(client.delivered(1)).containsExactly("keyed");
+  }
+
+  @Test
+  void aCancellationWithoutItsKeyIsRefusedWhileTheScheduleLoads() {
+    create(1);
+    String value = "x".repeat(200_000);
+    IntStream.range(0, 200).forEach(it -> client.send(0, "k" + it, value, "delay=1h id=a"));
+    restart();
+    assertThat(client.offer(0, batch(null, null, headers("cancel=a")))).contains("needs a key");
   }
 
   @Test
