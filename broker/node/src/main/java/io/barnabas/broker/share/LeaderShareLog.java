@@ -14,6 +14,9 @@ import io.barnabas.log.LogException;
 import io.barnabas.log.TimestampedOffset;
 import io.barnabas.log.integrity.ReadCheck;
 import io.barnabas.log.read.ReadResult;
+import io.barnabas.log.segment.Segment;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatches;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Reading;
 import io.barnabas.replication.Subscription;
@@ -21,6 +24,7 @@ import io.barnabas.replication.WholeLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -150,18 +154,64 @@ final class LeaderShareLog implements ShareLog {
             });
   }
 
-  /**
-   * Verifies and loads the batches. The check reports corruption to the log, so that the replica is
-   * repaired.
-   */
   private CompletionStage<ByteBuffer> load(ReadResult read) {
     if (!(read.data() instanceof Outbound.FileBytes(FileSlice slice))) {
       return CompletableFuture.completedStage(((Outbound.Bytes) read.data()).buffer());
     }
-    Lane lane = shard.disk().laneToRead(slice, leader.log().topicPartition().partition());
-    ReadCheck check = read.check();
-    return (check == null ? CompletableFuture.completedStage(slice) : check.verify(lane, slice))
-        .thenCompose(intact -> lane.submit(_ -> load(intact)));
+    return verify(slice, read.check())
+        .thenCompose(intact -> laneOf(intact).submit(_ -> load(intact)));
+  }
+
+  /** The check reports corruption to the log, so that the replica is repaired. */
+  private CompletionStage<FileSlice> verify(FileSlice slice, @Nullable ReadCheck check) {
+    return check == null
+        ? CompletableFuture.completedStage(slice)
+        : check.verify(laneOf(slice), slice);
+  }
+
+  private Lane laneOf(FileSlice slice) {
+    return shard.disk().laneToRead(slice, leader.log().topicPartition().partition());
+  }
+
+  /**
+   * Finds acquired batches in the log again. Returns them unchanged if the log has other batches
+   * between them, or they are not in a local file.
+   */
+  CompletionStage<Outbound.Piece> locate(ByteBuffer batches) {
+    List<RecordBatch> all = new ArrayList<>();
+    RecordBatches.whole(batches).forEach(all::add);
+    long offset = all.getFirst().lastOffset();
+    Outbound.Piece inMemory = new Outbound.Bytes(batches);
+    if (leader.whole().isRemote(offset)) {
+      return CompletableFuture.completedStage(inMemory);
+    }
+    // One more byte shows whether the range is longer than the batches.
+    CompletionStage<Outbound.Piece> found =
+        leader
+            .whole()
+            .read(offset, batches.remaining() + 1, Reading.AS_STORED, all.getLast().nextOffset())
+            .thenCompose(
+                read ->
+                    read.data() instanceof Outbound.FileBytes(FileSlice slice)
+                        ? verify(slice, read.check()).thenApply(it -> inPlaceOf(inMemory, it))
+                        : CompletableFuture.completedStage(inMemory));
+    CompletionStage<Outbound.Piece> inTime = unlessStalled(() -> found);
+    Stages.onFailure(inTime, _ -> Stages.onSuccess(found, LeaderShareLog::close));
+    return inTime;
+  }
+
+  private static Outbound.Piece inPlaceOf(Outbound.Piece inMemory, FileSlice slice) {
+    if (slice.sizeBytes() == inMemory.sizeBytes()) {
+      return new Outbound.FileBytes(slice);
+    }
+    Segment.close(slice.file());
+    return inMemory;
+  }
+
+  private static void close(Outbound.Piece piece) {
+    if (piece instanceof Outbound.FileBytes(FileSlice slice)) {
+      Segment.close(slice.file());
+    }
   }
 
   /**
@@ -174,7 +224,7 @@ final class LeaderShareLog implements ShareLog {
       if (room == null) {
         throw new LogException.StorageFailure("The broker's heap has no room for the batch", null);
       }
-      room.release().run(); // a large batch is sent without a copy
+      room.release().run(); // the batch is not copied, and is garbage soon
       file.read(room.bytes(), slice.position());
       return room.bytes().flip();
     } catch (IOException e) {

@@ -11,13 +11,16 @@ import io.barnabas.coordinator.share.delivery.SharePartition;
 import io.barnabas.coordinator.share.session.ShareSessions;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.PartitionLeader;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +35,8 @@ import java.util.function.Supplier;
 public final class SharePartitions {
   /** A share partition, with the name that its topic has now. */
   public record Target(SharePartitionKey key, TopicPartition partition) {}
+
+  private static final int SENT_FROM_LOG_BYTES = 64 << 10;
 
   private final Supplier<ClusterImage> image;
   private final Partitions partitions;
@@ -133,6 +138,30 @@ public final class SharePartitions {
       Shard asker, Target target, Demand demand, boolean isNewInSession) {
     return partitions.<Acquired>ask(
         asker, target.partition(), leader -> open(leader, target, isNewInSession).acquire(demand));
+  }
+
+  /**
+   * Returns what a response sends for acquired batches. Large ones are sent from the log, as by
+   * Fetch: a response that holds memory can be evicted, which costs a delivery attempt. Never
+   * fails.
+   */
+  @Internal
+  public CompletionStage<Outbound> toSend(Shard asker, Target target, ByteBuffer batches) {
+    if (batches.remaining() < SENT_FROM_LOG_BYTES) {
+      return CompletableFuture.completedStage(Outbound.of(batches));
+    }
+    return partitions
+        .<Outbound.Piece>ask(
+            asker,
+            target.partition(),
+            leader ->
+                new LeaderShareLog(
+                        partitions.shardOf(target.partition()),
+                        leader,
+                        ownerOf(target).readMemory())
+                    .locate(batches))
+        .thenApply(piece -> new Outbound(List.of(piece)))
+        .exceptionally(Stages.recovery(_ -> Outbound.of(batches)));
   }
 
   CompletionStage<Integer> availableBytes(

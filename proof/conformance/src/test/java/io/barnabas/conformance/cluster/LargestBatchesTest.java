@@ -57,11 +57,7 @@ class LargestBatchesTest {
 
   @Test
   void shareGroupsTakeTurns() throws Exception {
-    // A response that yields its memory to another one costs a delivery attempt.
-    BrokerSettings settings =
-        settings()
-            .with("share.coordinator.state.topic.num.partitions", "1")
-            .with("group.share.delivery.count.limit", "10");
+    BrokerSettings settings = settings().with("share.coordinator.state.topic.num.partitions", "1");
     try (BrokerProcess process = BrokerProcess.start(settings);
         Admin admin = Admin.create(addressOf(process));
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -87,7 +83,10 @@ class LargestBatchesTest {
       consumer.subscribe(List.of(topic));
       int count = 0;
       while (count < RECORDS && process.isAlive()) {
-        count += consumer.poll(Duration.ofMillis(200)).count();
+        for (var record : consumer.poll(Duration.ofMillis(200))) {
+          assertThat(record.deliveryCount()).contains((short) 1);
+          count++;
+        }
       }
       return count;
     } finally {

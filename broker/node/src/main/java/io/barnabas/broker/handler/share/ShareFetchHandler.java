@@ -142,7 +142,7 @@ public record ShareFetchHandler(
           execution.stop();
           Stages.runAfter(result, execution::giveBack);
         });
-    return result.thenAccept(answer::add);
+    return result.thenCompose(it -> answer.add(it, shares.partitions()));
   }
 
   private Demand demandOf(ShareCall share, ShareFetchRequest request) {

@@ -4,10 +4,12 @@ import io.barnabas.broker.handler.LeaderHints;
 import io.barnabas.broker.handler.ListenerView;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.share.ShareFetchExecution;
+import io.barnabas.broker.share.SharePartitions;
 import io.barnabas.broker.share.SharePartitions.Target;
 import io.barnabas.coordinator.share.delivery.Acquired;
 import io.barnabas.coordinator.share.session.ShareSessions.Partition;
 import io.barnabas.environment.Outbound;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ShareFetchResponse;
 import io.barnabas.protocol.message.ShareFetchResponse.PartitionData;
@@ -16,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 
 /** Builds a ShareFetch response. Partitions with nothing to report are omitted. */
 final class ShareFetchResponseBuilder {
@@ -55,8 +58,8 @@ final class ShareFetchResponseBuilder {
     }
   }
 
-  void add(ShareFetchExecution.Result result) {
-    result.acquired().forEach(this::addRecords);
+  CompletionStage<Void> add(ShareFetchExecution.Result result, SharePartitions partitions) {
+    result.acquired().forEach(this::addRanges);
     result
         .failures()
         .forEach(
@@ -64,12 +67,17 @@ final class ShareFetchResponseBuilder {
               share.call().metrics().onReadFailed(target.partition().topic());
               addFailure(partitionOf(target), failure);
             });
+    return Stages.all(
+        result.acquired().entrySet(),
+        it ->
+            partitions
+                .toSend(share.call().shard(), it.getKey(), it.getValue().batches())
+                .thenAccept(mention(partitionOf(it.getKey()))::records));
   }
 
-  private void addRecords(Target target, Acquired acquired) {
+  private void addRanges(Target target, Acquired acquired) {
     share.call().metrics().onRead(target.partition().topic(), acquired.batches().remaining());
     mention(partitionOf(target))
-        .records(Outbound.of(acquired.batches()))
         .acquiredRecords(
             acquired.ranges().stream().map(ShareFetchResponseBuilder::recordsOf).toList());
   }
