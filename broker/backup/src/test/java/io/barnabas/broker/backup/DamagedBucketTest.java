@@ -74,19 +74,25 @@ class DamagedBucketTest {
     assertThat(node.restore().start().read("t", 0)).isEqualTo(records);
   }
 
-  @Test
-  void aCorruptObjectIsFoundBehindManyOthersAndEarlierPointsHeal() throws IOException {
-    node.topics.create("t", 1);
-    for (int i = 0; i < 12; i++) {
-      node.put("t", "k", "x".repeat(600_000));
-      node.put("t", "k", "x".repeat(600_000) + "record " + i);
-      node.awaitBackup();
+  /** The read-back may have just passed the object, so the point must outlast a whole round. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 6, 10})
+  void aCorruptObjectIsFoundBehindManyOthersAndEarlierPointsHeal(int corrupt) throws IOException {
+    int objects = 12;
+    int windowMs = (objects + 1) * BackedUpNode.LAG_MS;
+    BackedUpNode patient = new BackedUpNode();
+    patient.broker.set("remote.backup.retention.ms", "" + windowMs);
+    patient.start().topics.create("t", 1);
+    for (int i = 0; i < objects; i++) {
+      patient.put("t", "k", "x".repeat(600_000));
+      patient.put("t", "k", "x".repeat(600_000) + "record " + i);
+      patient.awaitBackup();
     }
-    node.chooseNow();
-    node.bucket.corrupt(node.keysWith("record 10").getLast());
-    node.broker.runForMs(BackedUpNode.WINDOW_MS - 1_000);
+    patient.chooseNow();
+    patient.bucket.corrupt(patient.keysWith("record " + corrupt).getLast());
+    patient.broker.runForMs(windowMs - 1_000);
 
-    assertThat(node.restore().start().read("t", 0)).hasSize(24);
+    assertThat(patient.restore().start().read("t", 0)).hasSize(2 * objects);
   }
 
   @ParameterizedTest
