@@ -90,6 +90,7 @@ class AcknowledgedRecordsTest {
     return Stream.of(
         arguments('"' + uuid + '"', uuid),
         arguments("\"a\\\\b\\\"ü\"", "a\\b\"ü"),
+        arguments("\"caf\\u00e9\\t\\uD83D\\uDE00\\u0024\\\\u0041\"", "café\t😀$\\u0041"),
         arguments("{\"headerValue\":\"ImE3Ig==\",\"untrustedType\":\"shop.Id\"}", "a7"),
         arguments("\0\0\0\0\0\0\1\2", "258"),
         arguments("\0\0\1\2", "258"));

@@ -9,7 +9,9 @@ import java.nio.ByteBuffer;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.Objects;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -50,7 +52,9 @@ final class LibrarySpellings {
       Pattern.compile(
           "\"headerValue\":\"((?:X{4}){0,499}XX(?:XX|X=|==))\"".replace("X", "[A-Za-z0-9+/]"));
 
-  private static final Pattern JSON_ESCAPE = Pattern.compile("\\\\([\"\\\\/])");
+  /** A run of hexadecimal escapes is one match, because two of them may form one character. */
+  private static final Pattern JSON_ESCAPE =
+      Pattern.compile("\\\\([\"\\\\/bfnrt])|((?:\\\\u\\p{XDigit}{4})++)");
 
   private LibrarySpellings() {}
 
@@ -76,12 +80,25 @@ final class LibrarySpellings {
     if (first == '"' && value.get(start + size - 1) == '"') {
       // Latin-1 keeps the bytes of an id that is not UTF-8.
       CharSequence inner = ISO_8859_1.decode(value.slice(start + 1, size - 2));
-      return ISO_8859_1.encode(JSON_ESCAPE.matcher(inner).replaceAll("$1"));
+      return ISO_8859_1.encode(JSON_ESCAPE.matcher(inner).replaceAll(LibrarySpellings::unescaped));
     }
     String text = first == '{' ? UTF_8.decode(value.duplicate()).toString() : "";
     String inner =
         text.endsWith("}") && text.contains("\"untrustedType\":") ? unwrapped(text) : text;
     return inner.equals(text) ? value : id(UTF_8.encode(inner));
+  }
+
+  /** Python and .NET escape what is not ASCII. Returns its UTF-8 bytes as Latin-1 characters. */
+  private static String unescaped(MatchResult escape) {
+    StringBuilder text = new StringBuilder();
+    String run = escape.group(2);
+    if (run == null) {
+      text.append("\"\\/\b\f\n\r\t".charAt("\"\\/bfnrt".indexOf(escape.group(1))));
+    }
+    for (int at = 0; run != null && at < run.length(); at += 6) {
+      text.append((char) HexFormat.fromHexDigits(run, at + 2, at + 6));
+    }
+    return Matcher.quoteReplacement(ISO_8859_1.decode(UTF_8.encode(text.toString())).toString());
   }
 
   /** Returns NaN if the text is not a duration. */
