@@ -10,6 +10,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.network.PeerLogLimit;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -42,7 +43,8 @@ public record InnerClients(
   /** Connects to this broker on the given shard, and to the others over the network. */
   @Internal
   public Transport transport(Transport network, Shard serving) {
-    return new InnerTransport(network, this::isOwn, serving, reach.address(), reach.own());
+    return new InnerTransport(
+        network, this::isOwn, serving, reach.address(), reach.own(), new PeerLogLimit());
   }
 
   private boolean isOwn(InetSocketAddress wanted) {

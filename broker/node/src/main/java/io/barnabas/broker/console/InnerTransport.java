@@ -4,6 +4,7 @@ import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.OutboundConnection.AnswerHandler;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.network.PeerLogLimit;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -20,7 +21,8 @@ record InnerTransport(
     Predicate<InetSocketAddress> isOwn,
     Shard shard,
     InetSocketAddress listener,
-    ConnectionAcceptor acceptor)
+    ConnectionAcceptor acceptor,
+    PeerLogLimit logLimit)
     implements Transport {
   @Override
   public CompletionStage<Listening> listen(InetSocketAddress address, ConnectionAcceptor other) {
@@ -30,7 +32,7 @@ record InnerTransport(
   @Override
   public OutboundConnection connect(Shard asker, InetSocketAddress address, AnswerHandler handler) {
     return isOwn.test(address)
-        ? new InnerConnection(asker, shard, listener, acceptor, handler)
+        ? new InnerConnection(asker, shard, listener, acceptor, handler, logLimit)
         : network.connect(asker, address, handler);
   }
 }

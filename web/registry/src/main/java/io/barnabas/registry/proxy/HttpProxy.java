@@ -2,6 +2,7 @@ package io.barnabas.registry.proxy;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
+import io.barnabas.network.PeerLogLimit;
 import io.barnabas.observability.http.ListenerAccess;
 import io.barnabas.registry.Registry;
 import io.barnabas.registry.http.HttpError;
@@ -27,7 +28,7 @@ public final class HttpProxy implements AutoCloseable {
     ProxyTopics topics = new ProxyTopics(cluster, access);
     ProxySchemas schemas = new ProxySchemas(registry, limits.memoryBytes() / 8);
     ProxyQuotas quotas = new ProxyQuotas(access);
-    PartitionLeaders leaders = new PartitionLeaders(cluster);
+    PartitionLeaders leaders = new PartitionLeaders(cluster, new PeerLogLimit());
     PageReader pages = new PageReader(leaders, schemas, limits);
     // The producer buffer needs no budget of its own: its records are already counted in their
     // requests' memory.

@@ -15,6 +15,7 @@ import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.BrokerConnection;
 import io.barnabas.client.network.ClientLoop;
 import io.barnabas.client.network.ResponseTooLargeException;
+import io.barnabas.network.PeerLogLimit;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.Fetches;
@@ -28,12 +29,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends requests to a topic's current leaders. It does not wait for new leaders; callers decide
  * whether to retry.
  */
-record PartitionLeaders(Cluster cluster) {
+record PartitionLeaders(Cluster cluster, PeerLogLimit logLimit) {
+  private static final Logger LOG = LoggerFactory.getLogger(PartitionLeaders.class);
   private static final int TIMEOUT_MS = 15_000;
 
   /** The earliest or latest offsets, without the partitions whose leader does not respond. */
@@ -128,9 +132,14 @@ record PartitionLeaders(Cluster cluster) {
     try (BrokerConnection own = cluster.newConnection(cluster.view().node(leader).address())) {
       return own.ask(request, FetchResponse.class);
     } catch (ClientException e) {
-      throw ResponseTooLargeException.isBehind(e)
-          ? new HttpError(50002, place + " is in a batch that is too large for this heap")
-          : e;
+      if (!ResponseTooLargeException.isBehind(e)) {
+        throw e;
+      }
+      String reason = place + " is in a batch that is too large for this heap";
+      logLimit
+          .admit(null, reason + ". Give the broker a larger heap", System.nanoTime())
+          .ifPresent(it -> LOG.warn("The HTTP proxy refused a read: {}", it));
+      throw new HttpError(50002, reason);
     }
   }
 
