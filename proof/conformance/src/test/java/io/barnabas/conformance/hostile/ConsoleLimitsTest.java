@@ -19,6 +19,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -130,6 +131,7 @@ class ConsoleLimitsTest {
   void aBatchThatIsTooLargeToFetchSaysSo() throws IOException {
     write(CompressionType.NONE, 1, "x".repeat(6_000_000));
     assertThat(get(path + "/messages")).contains("bytes is too large");
+    broker.process.awaitWarning(Pattern.compile("bytes is too large.*a larger heap"));
   }
 
   @Test

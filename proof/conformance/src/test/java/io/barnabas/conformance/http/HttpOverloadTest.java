@@ -7,13 +7,20 @@ import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Ports;
+import io.barnabas.conformance.client.Topics;
 import io.barnabas.conformance.group.Eventually;
+import io.barnabas.conformance.wire.Requests;
+import io.barnabas.conformance.wire.Wire;
+import io.barnabas.record.CompressionType;
+import io.barnabas.record.RecordBatchBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -61,6 +68,22 @@ class HttpOverloadTest {
   @AfterAll
   void stop() throws IOException {
     broker.close();
+  }
+
+  @Test
+  void aBatchThatIsTooLargeToReadIsRefusedAndLogged() throws IOException {
+    String topic =
+        Topics.create(broker.broker(), "large", 1, Map.of("max.message.bytes", "30000000"));
+    RecordBatchBuilder batch = new RecordBatchBuilder(CompressionType.NONE, 1);
+    batch.add(System.currentTimeMillis(), null, ByteBuffer.allocate(20_000_000));
+    try (Wire wire = Wire.to(broker.broker())) {
+      assertThat(Requests.produced(wire, 9, topic, batch.build()).errorCode()).isZero();
+    }
+
+    ProxyClient.Reply reply = proxy.read(topic, 0, "offset=0");
+
+    assertThat(reply.json().path("error_code").asInt()).isEqualTo(50002);
+    broker.awaitWarning(Pattern.compile("HTTP proxy refused a read: .*" + topic + ".*larger heap"));
   }
 
   private void assertProbesAnswer() {
