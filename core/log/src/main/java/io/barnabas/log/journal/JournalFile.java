@@ -1,6 +1,5 @@
 package io.barnabas.log.journal;
 
-import static io.barnabas.log.journal.JournalFiles.check;
 import static io.barnabas.log.journal.JournalFormat.BLOCK_BYTES;
 
 import io.barnabas.environment.Volume;
@@ -144,6 +143,12 @@ final class JournalFile {
     check(end < zeroedBytes, "a block follows the last commit");
     file.sync();
     endBytes = end;
+  }
+
+  static void check(boolean holds, String invariant) {
+    if (!holds) {
+      throw new IllegalStateException("Invariant violated: " + invariant);
+    }
   }
 
   void close() throws IOException {

@@ -1,5 +1,7 @@
 package io.barnabas.log.journal;
 
+import static io.barnabas.log.journal.JournalFile.check;
+
 import io.barnabas.environment.ReserveFile;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.DataLossMarker;
@@ -379,12 +381,6 @@ final class JournalFiles {
 
   private boolean isCurrent(Needed file) {
     return current != null && file.sequence == current.sequence();
-  }
-
-  static void check(boolean holds, String invariant) {
-    if (!holds) {
-      throw new IllegalStateException("Invariant violated: " + invariant);
-    }
   }
 
   /** At the end of a run in which all logs were closed in order nothing is left. */
