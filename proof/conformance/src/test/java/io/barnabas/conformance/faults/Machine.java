@@ -191,10 +191,16 @@ final class Machine {
 
   Repair fillDisk() throws IOException {
     Path ballast = disk.folder().resolve("ballast");
+    // The running broker may take some of the free space before fallocate does.
     shell(
-        "fallocate -l %d '%s'; ! dd if=/dev/zero bs=4k >> '%s'"
-            .formatted(
-                Files.getFileStore(disk.folder()).getUsableSpace() - (8 << 20), ballast, ballast));
+        """
+        cd '%s'
+        until fallocate -l $(($(df -B1 --output=avail . | tail -n 1) - (8 << 20))) ballast; do
+          rm -f ballast
+        done
+        ! dd if=/dev/zero bs=4k >> ballast
+        """
+            .formatted(disk.folder()));
     return () -> Files.delete(ballast);
   }
 
