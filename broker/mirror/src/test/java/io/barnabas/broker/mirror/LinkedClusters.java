@@ -40,6 +40,8 @@ import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
+import io.barnabas.protocol.message.ListGroupsRequest;
+import io.barnabas.protocol.message.ListGroupsResponse;
 import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
@@ -138,10 +140,19 @@ final class LinkedClusters {
                 LinkSettings.TOPICS_INCLUDE,
                 topics));
     Stream.of(more).map(it -> it.split("=", 2)).forEach(it -> all.put(it[0], it[1]));
+    awaitSourceGroups();
     command(new MirrorCommand.Create(all));
     cluster.await(() -> !reports().isEmpty());
     assertThat(report().problem()).isEmpty();
     settle();
+  }
+
+  /** A commit waits only for its own partition of the offsets topic to load. */
+  private void awaitSourceGroups() {
+    ListGroupsResponse listed;
+    do {
+      listed = source.ask(0, new ListGroupsRequest());
+    } while (listed.errorCode() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code());
   }
 
   void command(MirrorCommand command) {
