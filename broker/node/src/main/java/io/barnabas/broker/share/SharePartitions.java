@@ -36,7 +36,8 @@ public final class SharePartitions {
   /** A share partition, with the name that its topic has now. */
   public record Target(SharePartitionKey key, TopicPartition partition) {}
 
-  private static final int SENT_FROM_LOG_BYTES = 64 << 10;
+  /** The second lookup would cost responses of 70 KB a fifth of their rate. */
+  private static final int SENT_FROM_LOG_BYTES = 1 << 20;
 
   private final Supplier<ClusterImage> image;
   private final Partitions partitions;
