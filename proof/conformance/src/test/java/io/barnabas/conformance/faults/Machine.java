@@ -191,16 +191,11 @@ final class Machine {
 
   Repair fillDisk() throws IOException {
     Path ballast = disk.folder().resolve("ballast");
-    // The running broker may take some of the free space before fallocate does.
+    // XFS may refuse to allocate the last tens of megabytes that it reports as free.
+    long sizeBytes = Files.getFileStore(disk.folder()).getUsableSpace() - (128 << 20);
     shell(
-        """
-        cd '%s'
-        until fallocate -l $(($(df -B1 --output=avail . | tail -n 1) - (8 << 20))) ballast; do
-          rm -f ballast
-        done
-        ! dd if=/dev/zero bs=4k >> ballast
-        """
-            .formatted(disk.folder()));
+        "fallocate -l %d '%s'; ! dd if=/dev/zero bs=4k >> '%s'"
+            .formatted(sizeBytes, ballast, ballast));
     return () -> Files.delete(ballast);
   }
 
