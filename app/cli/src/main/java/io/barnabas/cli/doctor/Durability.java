@@ -5,14 +5,19 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigResource;
 import io.barnabas.client.metadata.TopicView;
+import io.barnabas.console.figures.NodeFacts;
 import io.barnabas.console.figures.PartitionFaults.Affected;
+import io.barnabas.console.figures.TaskStatus;
 import io.barnabas.metadata.mirror.TopicLock;
+import io.barnabas.protocol.message.DescribeClusterResponse;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Warns about brokers and topics whose settings can lose or reject records. These findings are
@@ -38,7 +43,10 @@ final class Durability {
         "They refuse producers, as after a cutover to another cluster. To unlock one, delete that config with kafka-configs.sh."),
     LARGE_MESSAGES(
         "Topics with a max.message.bytes that a broker can't take",
-        "It refuses batches above its max.broker.message.bytes or socket.request.max.bytes. Raise those if they are set, or give it a heap of 32 MB plus four times the topic's value."),
+        "It refuses batches above its max.broker.message.bytes or socket.request.max.bytes. Raise those if they are set, or give it a heap of 32 MB plus four times the topic's value. With the HTTP proxy, the schema registry or a bucket, add up to two thirds."),
+    UNREADABLE_MESSAGES(
+        "Topics with a max.message.bytes that a broker's console or HTTP proxy can't read",
+        "Kafka clients are not affected. To read such batches there too, give the broker a heap of over 40 times the topic's value."),
     BROKER_PAGE_CACHE(
         "Brokers with log.durability=pagecache", "A power cut can lose acknowledged records.");
 
@@ -57,6 +65,9 @@ final class Durability {
 
   /** The largest batch that each broker takes. */
   private final Map<Integer, Long> batchLimits = new HashMap<>();
+
+  /** The largest batch that every console and HTTP proxy of the brokers reads. */
+  private long readLimit = Long.MAX_VALUE;
 
   Durability(Cluster cluster, ClusterFaults faults) {
     this.cluster = cluster;
@@ -91,6 +102,10 @@ final class Durability {
           Math.min(
               limit(values, "max.broker.message.bytes"),
               limit(values, "socket.request.max.bytes")));
+      if (Stream.of("console.port", "http.port").anyMatch(it -> isPort(values.get(it)))) {
+        NodeFacts.in(cluster.ask(id, TaskStatus.request(id), DescribeClusterResponse.class))
+            .ifPresent(it -> readLimit = Math.min(readLimit, it.readBytes()));
+      }
       hasBackup &= is(values, "remote.backup.enable", "true");
     }
     return hasBackup;
@@ -121,6 +136,7 @@ final class Durability {
             topic.partitions().stream()
                 .flatMap(it -> it.replicas().stream())
                 .anyMatch(id -> batchLimits.getOrDefault(id, Long.MAX_VALUE) < allowedBytes));
+        note(Risk.UNREADABLE_MESSAGES, name, readLimit < allowedBytes);
       }
     }
   }
@@ -128,6 +144,10 @@ final class Durability {
   /** Kafka and earlier releases lack some limits. */
   private static long limit(Map<String, String> values, String name) {
     return values.containsKey(name) ? Long.parseLong(values.get(name)) : Long.MAX_VALUE;
+  }
+
+  private static boolean isPort(@Nullable String value) {
+    return value != null && !value.equals("-1");
   }
 
   private static boolean is(Map<String, String> values, String name, String value) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.cli.ToolRun;
 import io.barnabas.cli.front.BarnabasCommand;
 import io.barnabas.cli.topics.TopicsCommand;
+import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.environment.task.Defects;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +14,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class DoctorTest {
@@ -74,6 +77,22 @@ class DoctorTest {
       assertThat(doctor(broker.server()).out())
           .contains(
               "warning  Topics with a max.message.bytes that a broker can't take: 1 (large).");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, -1, true", "-1, 0, true", "-1, -1, false"})
+  void aTopicThatAllowsLargerMessagesThanTheConsoleOrProxyReadsIsNamed(
+      String consolePort, String httpPort, boolean isNamed) {
+    try (TestBroker broker =
+        TestBroker.start(folder, Map.of("console.port", consolePort, "http.port", httpPort))) {
+      String create = "--create --topic %s --config max.message.bytes=%d";
+      broker.run(TopicsCommand::new, create.formatted("large", ConsoleMemory.RESPONSE_BYTES + 1));
+      broker.run(TopicsCommand::new, create.formatted("fits", ConsoleMemory.RESPONSE_BYTES));
+
+      assertThat(doctor(broker.server()).out().lines().filter(it -> it.contains("can't read")))
+          .hasSize(isNamed ? 1 : 0)
+          .allMatch(it -> it.contains("console or HTTP proxy can't read: 1 (large)."));
     }
   }
 

@@ -6,6 +6,7 @@ import static io.barnabas.broker.access.ApiPermissions.TO_SEE_CLUSTER;
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.figures.NodeFacts;
 import io.barnabas.console.figures.TaskStatus;
 import io.barnabas.environment.Internal;
@@ -58,7 +59,9 @@ public record TaskStatusHandler(
     } else if (asked.getAsInt() == nodeId) {
       var facts =
           new NodeFacts(
-              BuildInfo.CURRENT.versionAndCommit(), ProcessResources.budget(1).descriptors());
+              BuildInfo.CURRENT.versionAndCommit(),
+              ProcessResources.budget(1).descriptors(),
+              ConsoleMemory.RESPONSE_BYTES);
       call.answer(facts.addTo(TaskStatus.ofThisProcess(risk.get()).response()));
     } else {
       passOn(call, asked.getAsInt());

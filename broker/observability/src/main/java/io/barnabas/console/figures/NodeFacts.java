@@ -11,13 +11,14 @@ import java.util.stream.Stream;
  * TaskStatus}.
  *
  * @param openFiles the limit of the process
+ * @param readBytes the largest response that its console and HTTP proxy can read
  */
 @Internal
-public record NodeFacts(String version, long openFiles) {
+public record NodeFacts(String version, long openFiles, long readBytes) {
   private static final int TAG = 10_001;
 
   public DescribeClusterResponse addTo(DescribeClusterResponse response) {
-    var field = TaggedFields.ofText(TAG, version + "\n" + openFiles);
+    var field = TaggedFields.ofText(TAG, version + "\n" + openFiles + "\n" + readBytes);
     return response.unknownTaggedFields(
         Stream.concat(response.unknownTaggedFields().stream(), Stream.of(field)).toList());
   }
@@ -26,7 +27,8 @@ public record NodeFacts(String version, long openFiles) {
   public static Optional<NodeFacts> in(DescribeClusterResponse response) {
     return TaggedFields.findText(response.unknownTaggedFields(), TAG)
         .map(it -> it.lines().toList())
-        .filter(it -> it.size() >= 2 && it.get(1).matches("\\d{1,18}"))
-        .map(it -> new NodeFacts(it.get(0), Long.parseLong(it.get(1))));
+        .filter(it -> it.size() >= 3)
+        .filter(it -> it.subList(1, 3).stream().allMatch(line -> line.matches("\\d{1,18}")))
+        .map(it -> new NodeFacts(it.get(0), Long.parseLong(it.get(1)), Long.parseLong(it.get(2))));
   }
 }
