@@ -10,7 +10,6 @@ import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.FrameHandler;
-import io.barnabas.network.PeerLogLimit;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -19,8 +18,6 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reaches the broker from inside its process: frames go to a shard as from a socket, without one.
@@ -28,13 +25,10 @@ import org.slf4j.LoggerFactory;
  * asker's shard.
  */
 final class InnerConnection implements OutboundConnection {
-  private static final Logger LOG = LoggerFactory.getLogger(InnerConnection.class);
-
   private final Shard asker;
   private final Shard shard;
   private final AnswerHandler answers;
   private final BrokerEnd end;
-  private final PeerLogLimit logLimit;
 
   /** In the order of the requests; some have no answer, as a produce request with acks=0. */
   private final Queue<InnerExchange> asked = new ArrayDeque<>();
@@ -53,9 +47,7 @@ final class InnerConnection implements OutboundConnection {
       Shard shard,
       InetSocketAddress address,
       ConnectionAcceptor acceptor,
-      AnswerHandler answers,
-      PeerLogLimit logLimit) {
-    this.logLimit = logLimit;
+      AnswerHandler answers) {
     this.asker = asker;
     this.shard = shard;
     this.answers = answers;
@@ -141,17 +133,7 @@ final class InnerConnection implements OutboundConnection {
   private void handOver(Outbound answer) {
     if (answer.sizeBytes() > ConsoleMemory.RESPONSE_BYTES) {
       release(answer);
-      var tooLarge =
-          new ResponseTooLargeException(answer.sizeBytes(), ConsoleMemory.RESPONSE_BYTES);
-      logLimit
-          .admit(null, "Give the broker a larger heap", asker.clock().monotonicNs())
-          .ifPresent(
-              it ->
-                  LOG.warn(
-                      "A read inside the broker failed, because {}. {}",
-                      tooLarge.getMessage(),
-                      it));
-      fail(tooLarge);
+      fail(new ResponseTooLargeException(answer.sizeBytes(), ConsoleMemory.RESPONSE_BYTES));
       return;
     }
     try {
