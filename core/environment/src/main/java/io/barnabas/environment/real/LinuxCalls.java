@@ -40,11 +40,15 @@ final class LinuxCalls {
 
   private LinuxCalls() {}
 
-  @SuppressWarnings("restricted") // the signatures match the man pages
   static @Nullable MethodHandle find(String name, MemoryLayout... parameters) {
-    if (!System.getProperty("os.name", "").equals("Linux")) {
-      return null;
-    }
+    return System.getProperty("os.name", "").equals("Linux")
+        ? findPortable(name, parameters)
+        : null;
+  }
+
+  /** For a function that has the same signature and constants wherever it exists. */
+  @SuppressWarnings("restricted") // the signatures match the man pages
+  static @Nullable MethodHandle findPortable(String name, MemoryLayout... parameters) {
     Linker linker = Linker.nativeLinker();
     return linker
         .defaultLookup()

@@ -1,8 +1,5 @@
 package io.barnabas.environment.real;
 
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
@@ -17,22 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadAdvice {
   private static final int WILL_NEED = 3; // on Linux, macOS and the BSDs
-  private static final @Nullable MethodHandle PAGE_SIZE = find("getpagesize");
+  private static final @Nullable MethodHandle PAGE_SIZE = LinuxCalls.findPortable("getpagesize");
   private static final @Nullable MethodHandle MADVISE =
-      find("madvise", ValueLayout.ADDRESS, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT);
+      LinuxCalls.findPortable(
+          "madvise", ValueLayout.ADDRESS, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT);
 
   private ReadAdvice() {}
-
-  @SuppressWarnings("restricted") // the signatures match the man pages
-  private static @Nullable MethodHandle find(String name, MemoryLayout... parameters) {
-    Linker linker = Linker.nativeLinker();
-    FunctionDescriptor signature = FunctionDescriptor.of(ValueLayout.JAVA_INT, parameters);
-    return linker
-        .defaultLookup()
-        .find(name)
-        .map(address -> linker.downcallHandle(address, signature))
-        .orElse(null);
-  }
 
   /** Starts reading a mapped part of a file. Returns false if the system has refused the advice. */
   static boolean willNeed(MemorySegment mapped) {
