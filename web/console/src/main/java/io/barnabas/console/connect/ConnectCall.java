@@ -22,11 +22,9 @@ final class ConnectCall {
   private static final int INVALID = 400;
   private static final int FAILED = 500;
 
-  /** A worker that reports one of these has not cancelled the change. */
-  private static final Pattern UNFINISHED =
-      Pattern.compile(
-          "(?i)timed? ?out|interrupted|forward|error (writing|removing)"
-              + "|failed to (write to config|(alter|reset) consumer group offsets|modify offsets for source)");
+  /** Workers respond with 500 to these mistakes in the input, before they change anything. */
+  private static final Pattern REFUSED =
+      Pattern.compile("Failed to find any class|More than one connector matches");
 
   private final ConnectAddress address;
   private final Duration deadline;
@@ -116,12 +114,10 @@ final class ConnectCall {
       return new ClientException(
           "%s: this needs Kafka Connect %s or later".formatted(failure, oldestRelease));
     }
-    // An error without a worker's message comes from a proxy that gave up waiting.
-    if (status >= FAILED && (message.isEmpty() || UNFINISHED.matcher(message).find())) {
+    if (status >= FAILED && !REFUSED.matcher(message).find()) {
       String explained = shown.isEmpty() ? failure : failure + ": " + shown;
       return isChange ? new UnconfirmedChangeException(explained) : new ClientException(explained);
     }
-    // Workers respond with 500 to some bad input too, such as an unknown class.
     return !shown.isEmpty() && (status == INVALID || status == FAILED)
         ? new BadRequestException(shown)
         : new ClientException(failure + hintFor(status));

@@ -118,6 +118,8 @@ class ConnectChangesTest {
           500 | {'message':'Failed to alter consumer group offsets'}  | true  | group offsets
           500 | {'message':'Failed to reset consumer group offsets'}  | true  | group offsets
           500 | {'message':'Failed to modify offsets for source x'}   | true  | modify offsets
+          500 | {'message':'An error of a later release'}             | true  | later release
+          503 | {'message':'upstream connect error'}                  | true  | HTTP 503
           504 | <html>s3cret</html>                                   | true  | HTTP 504
           500 | {'message':'Failed to find any class s3cret'}         | false | any class [hidden]
           400 | {'message':'Invalid timeout s3cret'}                  | false | Invalid timeout
