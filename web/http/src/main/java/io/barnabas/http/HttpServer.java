@@ -102,9 +102,20 @@ public final class HttpServer implements AutoCloseable {
     try {
       return new HttpServer(new InetSocketAddress(InetAddress.getByName(host), port), tls);
     } catch (IOException e) {
-      throw new InvalidConfigException(
-          "%s: %s:%d is not available (%s)".formatted(source, host, port, e.getMessage()), e);
+      throw new InvalidConfigException(explain(source, host, port, e), e);
     }
+  }
+
+  /** Says why an address can't be bound, and what to do. The parameters are {@link #bind}'s. */
+  public static String explain(String source, String host, int port, IOException failure) {
+    String reason = String.valueOf(failure.getMessage());
+    String remedy = "Check that the host is an address of this machine";
+    if (reason.startsWith("Address already in use")) {
+      remedy = "Stop the process that has this port, or choose another port";
+    } else if (reason.startsWith("Permission denied")) {
+      remedy = "Choose a port above 1023";
+    }
+    return "%s: %s:%d is not available (%s). %s".formatted(source, host, port, reason, remedy);
   }
 
   /**

@@ -10,6 +10,7 @@ import io.barnabas.console.login.LoginConfig;
 import io.barnabas.console.post.Channel;
 import io.barnabas.console.registry.RegistrySource;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.http.HttpServer;
 import io.barnabas.http.Site;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ConsoleAddress;
@@ -19,6 +20,8 @@ import io.barnabas.network.tls.TlsContext;
 import io.barnabas.network.tls.TlsSettings;
 import io.barnabas.schema.SchemaCatalog;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -114,12 +117,16 @@ public final class ConsoleStart {
               registries);
       return Optional.of(
           Console.start(config, Site.of("console", settings), probes, LoginConfig.of(settings)));
+    } catch (BindException | UnknownHostException e) {
+      return warnOfNoConsole(HttpServer.explain("console.port", address.host(), address.port(), e));
     } catch (IOException | InvalidTlsException e) {
-      System.err.printf(
-          "Warning: there is no web console: %s:%d is not available (%s)%n",
-          address.host(), address.port(), e.getMessage());
-      return Optional.empty();
+      return warnOfNoConsole(String.valueOf(e.getMessage()));
     }
+  }
+
+  private static Optional<Console> warnOfNoConsole(String reason) {
+    System.err.println("Warning: there is no web console: " + reason);
+    return Optional.empty();
   }
 
   /**
