@@ -389,7 +389,9 @@ public final class RestoreCommand implements Runnable {
         "--brokers takes the ids of all brokers of the new cluster, such as 1,2,3. This node has node.id=%d, and is %s"
             .formatted(
                 server.nodeId(),
-                server.cluster().isAlone() ? "configured as the only broker" : role));
+                server.cluster().isAlone()
+                    ? "configured as the only broker, so leave out --brokers"
+                    : role));
     return List.copyOf(places.values());
   }
 
