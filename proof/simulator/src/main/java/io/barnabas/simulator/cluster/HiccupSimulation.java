@@ -20,12 +20,20 @@ public final class HiccupSimulation implements Simulation {
   /** The usual random stalls of disks would add up to the waits that are compared. */
   static final Delays DELAYS = new Delays(20_000, 500_000, 300_000, 5, 20_000_000);
 
+  private static final long SESSION_MS = 9_000;
+  private static final long HEARTBEAT_MS = 2_000;
+  private static final long ELECTION_MS = 250;
+
   private static final Map<String, String> KAFKAS_TIMEOUTS =
       Map.of(
-          "broker.session.timeout.ms", "9000",
-          "broker.heartbeat.interval.ms", "2000",
-          "controller.quorum.fetch.timeout.ms", "2000",
-          "log.disk.timeout.ms", "86400000");
+          "broker.session.timeout.ms",
+          Long.toString(SESSION_MS),
+          "broker.heartbeat.interval.ms",
+          Long.toString(HEARTBEAT_MS),
+          "controller.quorum.fetch.timeout.ms",
+          "2000",
+          "log.disk.timeout.ms",
+          "86400000");
 
   private record Result(HiccupScenario.Effect effect, long restartWaitMs, Outcome outcome) {}
 
@@ -66,7 +74,10 @@ public final class HiccupSimulation implements Simulation {
   }
 
   private static void requireNoWorse(String story, long oursMs, long kafkasMs) {
-    if (oursMs > kafkasMs + TOLERANCE_MS) {
+    // Kafka's session ends 7 to 9 s into a hiccup, by the chance age of the last heartbeat.
+    boolean isOneSession =
+        kafkasMs >= SESSION_MS - HEARTBEAT_MS && oursMs <= SESSION_MS + ELECTION_MS;
+    if (oursMs > kafkasMs + TOLERANCE_MS && !isOneSession) {
       throw new Violation(
           "%s: a producer waits %d ms, and with Kafka's timeouts %d ms"
               .formatted(story, oursMs, kafkasMs));
