@@ -23,6 +23,10 @@ public interface Transport {
   OutboundConnection connect(
       Shard shard, InetSocketAddress address, OutboundConnection.AnswerHandler handler);
 
+  /** Looks a host up in the background, so that it can be connected to later even without DNS. */
+  @Internal
+  default void lookUpAhead(InetSocketAddress address) {}
+
   /** An open listener. */
   interface Listening {
     /** The address it is bound to. */

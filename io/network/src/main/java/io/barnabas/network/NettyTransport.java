@@ -208,6 +208,12 @@ public final class NettyTransport implements TlsCapableTransport {
     return connection;
   }
 
+  @Internal
+  @Override
+  public void lookUpAhead(InetSocketAddress address) {
+    var _ = hosts.current(address.getHostString());
+  }
+
   /** Memory that unanswered requests of all connections hold now. */
   public long requestMemoryBytes() {
     long creditBytes = connections.stream().mapToLong(it -> it.memory().creditBytes()).sum();

@@ -1,5 +1,6 @@
 package io.barnabas.network;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
@@ -24,5 +25,11 @@ public record TlsTransport(NettyTransport transport, TlsContext context) impleme
   public OutboundConnection connect(
       Shard shard, InetSocketAddress address, OutboundConnection.AnswerHandler handler) {
     return transport.connect(shard, address, handler, new TlsLayer(transport, context));
+  }
+
+  @Internal
+  @Override
+  public void lookUpAhead(InetSocketAddress address) {
+    transport.lookUpAhead(address);
   }
 }

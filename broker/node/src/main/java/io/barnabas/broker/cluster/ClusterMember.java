@@ -283,12 +283,13 @@ public final class ClusterMember {
                     : logDirs.backUpOwners())
         .thenCompose(_ -> beginEpochs())
         .thenCompose(_ -> clearWhatWentMeanwhile())
-        .thenAccept(_ -> host());
+        .thenAccept(_ -> host(network));
   }
 
   /** Cordons come first, since the same image may bring new partitions. */
-  private void host() {
+  private void host(NodeTransports network) {
     new Cordons(config, logDirs, heartbeats).follow(controller);
+    new PeerAddresses(config, network.toBrokers()).follow(controller);
     controller.addListener((_, _, _) -> client.referrals().expire());
     controller.addListener(local.host(controller.image(), features));
   }

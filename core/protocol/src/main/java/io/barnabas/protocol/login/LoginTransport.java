@@ -1,5 +1,6 @@
 package io.barnabas.protocol.login;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.OutboundConnection.AnswerHandler;
 import io.barnabas.environment.Shard;
@@ -25,5 +26,11 @@ public record LoginTransport(Transport transport, String clientId, ClientLogins 
     LoginConnection connection = new LoginConnection(shard, this, address, handler);
     connection.open();
     return connection;
+  }
+
+  @Internal
+  @Override
+  public void lookUpAhead(InetSocketAddress address) {
+    transport.lookUpAhead(address);
   }
 }

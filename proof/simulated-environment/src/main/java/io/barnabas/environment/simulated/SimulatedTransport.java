@@ -52,6 +52,11 @@ final class SimulatedTransport implements Transport {
     return connection;
   }
 
+  @Override
+  public void lookUpAhead(InetSocketAddress address) {
+    var _ = process.world().network().lookUp(process.volume(), address.getPort());
+  }
+
   void cutAll() {
     listeners.forEach(SimulatedListener::cut);
     outbound.forEach(SimulatedOutboundConnection::leave);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three brokers, three replicas and {@code min.insync.replicas=2}, with the default timeouts. */
 @Tag("slow")
@@ -71,6 +72,17 @@ class HiccupTest {
     assertThat(scenario.becomesEvenWithin(10_000)).isTrue();
     run.livenessPhase();
     run.audit();
+  }
+
+  /** With more brokers than replicas, a follower may never have connected to its new leader. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4})
+  void aFollowerFindsANewLeaderWhileLookUpsFail(long seed) {
+    ClusterRun run =
+        HiccupSimulation.newRun(seed, new ClusterShape(3, 5, false, true, 2), Map.of());
+    var hiccup = new Hiccup(Kind.CUT_WITHOUT_LOOK_UPS, Nodes.ONE_BROKER, Nodes.ALL, 4_000);
+
+    assertThat(run.startForHiccups().run(hiccup).longestWaitMs()).isLessThan(5_000);
   }
 
   @ParameterizedTest
