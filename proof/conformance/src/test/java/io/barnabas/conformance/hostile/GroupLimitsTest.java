@@ -7,7 +7,6 @@ import io.barnabas.conformance.wire.GroupRequests;
 import io.barnabas.conformance.wire.Wire;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.ResponseFrame;
 import io.barnabas.protocol.message.ListGroupsRequest;
 import io.barnabas.protocol.message.ListGroupsResponse;
 import io.barnabas.protocol.message.OffsetCommitRequest;
@@ -36,7 +35,8 @@ class GroupLimitsTest {
         clients.add(broker.connect());
         clients.getLast().sendBytes(NetworkLimitsTest.repeated(list, 250));
       }
-      var all = ResponseFrame.read(ApiKey.LIST_GROUPS, (short) 5, clients.getFirst().readFrame());
+      // The four do not read, so the broker may close them at any time. This client does.
+      var all = wire.call(ApiKey.LIST_GROUPS, 5, new ListGroupsRequest());
       assertThat(((ListGroupsResponse) all).groups()).hasSize(groups);
       for (Wire client : clients) {
         client.close();
