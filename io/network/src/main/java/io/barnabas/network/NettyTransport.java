@@ -211,7 +211,7 @@ public final class NettyTransport implements TlsCapableTransport {
   @Internal
   @Override
   public void lookUpAhead(InetSocketAddress address) {
-    var _ = hosts.current(address.getHostString());
+    Stages.watch(hosts.current(address.getHostString()));
   }
 
   /** Memory that unanswered requests of all connections hold now. */
