@@ -185,13 +185,13 @@ public final class LogDirs {
   }
 
   /**
-   * Learns the id of {@code metadata.log.dir}. Kafka formats that too where it is none of these,
-   * and a quorum knows its voters by that id.
+   * Learns the id of {@code metadata.log.dir}, by which a quorum knows its voters. That directory
+   * may be offline, or none of these.
    */
   public CompletionStage<LogDirs> withMetadataDir(Shard shard, String metadataDir) {
     Path path = Path.of(metadataDir);
-    if (owned.stream().anyMatch(it -> it.path().equals(path))
-        || opening.unopened().contains(path)) {
+    if (opening.node().logDirs().contains(path)) {
+      metadataDirId = opening.survey().owner(path).flatMap(MetaProperties::directoryId);
       return CompletableFuture.completedStage(this);
     }
     Lane lane = shard.disk().laneOf(path);

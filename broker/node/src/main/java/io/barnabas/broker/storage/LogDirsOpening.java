@@ -225,7 +225,13 @@ final class LogDirsOpening {
     boolean isDiskFailure =
         failure instanceof LogException.StorageFailure
             && !(failure.getCause() instanceof FileLockedException);
-    return isDiskFailure ? noteFailure(path, failure) : CompletableFuture.failedStage(failure);
+    boolean hidesVoterId =
+        node.isController()
+            && node.metadataDir().equals(Optional.of(path))
+            && survey.verdict(path) == Verdict.UNREADABLE;
+    return isDiskFailure && !hidesVoterId
+        ? noteFailure(path, failure)
+        : CompletableFuture.failedStage(failure);
   }
 
   CompletionStage<Void> noteFailure(Path path, Throwable failure) {

@@ -236,6 +236,47 @@ class LogDirsTest {
     assertThat(directoryOf(dirs, "fresh", 0)).isEqualTo(B);
   }
 
+  /** With the id of another directory, a voter would come back as an observer. */
+  @Test
+  void aControllerKeepsItsDirectoryIdWhileItsDirectoryIsOffline() throws IOException {
+    Uuid id = formatController();
+    volume.setFaults(o -> o.path().equals(A.resolve(".lock")) ? Fault.FAIL : Fault.NONE);
+
+    LogDirs dirs = openController();
+
+    assertThat(dirs.directories()).extracting(LogDirectory::path).containsExactly(B);
+    assertThat(dirs.directoryId(A)).isEqualTo(id);
+  }
+
+  @Test
+  void aControllerDoesNotStartWithoutItsDirectoryId() throws IOException {
+    formatController();
+    volume.setFaults(
+        o -> o.path().startsWith(A.resolve("meta.properties")) ? Fault.FAIL : Fault.NONE);
+
+    assertThatThrownBy(this::openController)
+        .cause()
+        .isInstanceOf(LogException.StorageFailure.class)
+        .hasMessageContaining("/disk/a can't be used");
+  }
+
+  private Uuid formatController() throws IOException {
+    LogDirs dirs = open(3, A, B);
+    close(dirs);
+    volume.createDirectories(A.resolve("__cluster_metadata-0"));
+    return dirs.directoryId(A);
+  }
+
+  private LogDirs openController() {
+    var shard = process.shards().getFirst();
+    var node = new NodeFolders(3, List.of(A, B), Optional.of(A), true, true);
+    return await(
+        () ->
+            LogDirs.open(
+                    shard, node, JournalTerms.DEFAULT, Optional.empty(), MetaProperties.WITH_LOG)
+                .thenCompose(it -> it.withMetadataDir(shard, A.toString())));
+  }
+
   @Test
   void aStartFailsWhenNoDirectoryWorks() {
     volume.setFaults(_ -> Fault.FAIL);
