@@ -137,6 +137,10 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
     return MirrorLink.of(image, name()).isPresent();
   }
 
+  boolean mirrorsIn(ClusterImage image, String topic) {
+    return MirrorTopic.all(image, name()).stream().anyMatch(it -> it.name().equals(topic));
+  }
+
   /**
    * Checks the product's comparison of promoted topics that the audits found equal. It must report
    * exactly the partitions with more records at the source, and no differing record.

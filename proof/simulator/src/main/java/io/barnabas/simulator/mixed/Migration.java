@@ -163,7 +163,7 @@ final class Migration {
         case NEW_PARTITION -> grow(link.source());
         case COMMIT -> applications.bookmark();
         case PAUSE -> pause(link);
-        case LOCAL_WRITE -> requireReadOnly(link.target(), chance.oneOf(link.partitions()));
+        case LOCAL_WRITE -> writeLocally(link, chance.oneOf(link.partitions()));
         case CATCH_UP -> link.partitionsToCopy().forEach(link::awaitCopied);
       }
       applications.writeToNewPartitions();
@@ -260,6 +260,16 @@ final class Migration {
     link.pause(partition);
     scene.pass(1_500);
     link.resume(partition);
+  }
+
+  /** Until a leader has learned of a failback, its writes belong to the tail that is set aside. */
+  private void writeLocally(Link link, Partition partition) {
+    if (link.target().equals(first)) {
+      first
+          .site()
+          .awaitKnown(it -> link.mirrorsIn(it, partition.topic()), "A node misses the failback");
+    }
+    requireReadOnly(link.target(), partition);
   }
 
   private static void requireReadOnly(SiteClient target, Partition partition) {
