@@ -37,7 +37,7 @@ class WriteBackTest {
       try {
         assertWrittenBack(merged, upper);
       } finally {
-        run("umount", merged.toString());
+        XfsDisk.unmount(merged);
       }
     }
   }

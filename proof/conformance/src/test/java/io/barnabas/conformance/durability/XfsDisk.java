@@ -84,7 +84,7 @@ public final class XfsDisk implements AutoCloseable {
 
   /** Mounts what the device has; nobody may have a file of it open. */
   public void restorePower() throws IOException {
-    unmount();
+    unmount(mountPoint);
     mount();
   }
 
@@ -93,7 +93,7 @@ public final class XfsDisk implements AutoCloseable {
     if (isCapped) {
       run(VOLUME, "down", mountPoint.toString());
     } else {
-      unmount();
+      unmount(mountPoint);
       Files.delete(image);
     }
   }
@@ -109,8 +109,16 @@ public final class XfsDisk implements AutoCloseable {
         mountPoint.toString());
   }
 
-  private void unmount() throws IOException {
-    run("umount", mountPoint.toString());
+  /**
+   * Fails if a file stays open for five seconds. A process that another test is just starting holds
+   * this JVM's open files for a moment.
+   */
+  static void unmount(Path mountPoint) throws IOException {
+    run(
+        "sh",
+        "-c",
+        "for try in $(seq 50); do umount \"$0\" && exit; sleep 0.1; done; exit 1",
+        mountPoint.toString());
   }
 
   private static String run(String... command) throws IOException {
