@@ -17,7 +17,8 @@ import java.nio.file.Path;
  */
 final class SubchartScenario {
   private static final String KCAT = "kcat -m 30 -b shop-barnabas" + DOMAIN + ":9092 ";
-  private static final String WAIT = " --wait --timeout 6m";
+  // Below the limit of a Job, so that Helm says what it was waiting for.
+  private static final String WAIT = " --wait --timeout 290s";
   private static final String INSTALL = "helm install shop ./shop -f values.yaml";
   private static final String UPGRADE = "helm upgrade shop ./shop -f values.yaml";
   private static final String UNINSTALL = HelmRelease.uninstall("shop");
