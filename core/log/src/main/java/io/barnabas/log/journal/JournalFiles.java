@@ -51,6 +51,9 @@ final class JournalFiles {
   private final FlushedOffsets flushed;
   private JournalExtent checkpointed = JournalExtent.EMPTY;
 
+  /** Until a write succeeds, the file may hold an earlier run's extent, or the failed write's. */
+  private boolean isCheckpointInDoubt = true;
+
   /** A file with the logs that have something in it which is not durable elsewhere. */
   private static final class Needed {
     final Path path;
@@ -178,12 +181,14 @@ final class JournalFiles {
   /** Durably notes which files are needed. */
   void checkpoint(Volume volume) throws IOException {
     flushed.save(volume, key -> inUse.stream().anyMatch(file -> file.keys.contains(key)));
+    isCheckpointInDoubt = true;
     try {
       checkpoint.writeDurably(volume, extent());
     } finally {
       checkpoint.close();
     }
     checkpointed = extent();
+    isCheckpointInDoubt = false;
   }
 
   /**
@@ -197,7 +202,8 @@ final class JournalFiles {
       check(inUse.stream().noneMatch(it -> it.path.equals(next)), "a needed file is never reused");
     }
     JournalExtent extent = extent();
-    if (checkpointed.firstSequence() != extent.firstSequence()
+    if (isCheckpointInDoubt
+        || checkpointed.firstSequence() != extent.firstSequence()
         || checkpointed.lastSequence() != extent.lastSequence()
         || checkpointed.fileCount() > extent.fileCount()) {
       checkpoint(volume);

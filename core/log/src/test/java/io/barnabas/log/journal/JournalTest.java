@@ -334,6 +334,31 @@ class JournalTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCheckpointThatFailedAtTheStartMissesNoReleasedFile(boolean closes) throws IOException {
+    volume.createDirectories(DATA.resolve("topic-0"));
+    volume.syncDirectory(DATA);
+    long sequence = await(append(KEY, 0, "flushed"));
+    process.crash();
+    process = world.start(volume, 2);
+    volume.setFaults(
+        it ->
+            it.path().endsWith("journal-checkpoint")
+                    && (it.kind() == Kind.WRITE || it.kind() == Kind.DELETE)
+                ? Fault.FAIL
+                : Fault.NONE);
+    journal = open();
+    await(journal.release(shard(), KEY, sequence).handle((_, _) -> true));
+    CompletionStage<?> last = closes ? journal.close(shard()) : append(KEY, 1, "refused");
+    assertThatThrownBy(() -> await(last)).hasStackTraceContaining("journal-checkpoint");
+    volume.setFaults(FaultPlan.NONE);
+
+    crash();
+
+    assertThat(journal.loss().isLikely()).as(journal.loss().reason()).isFalse();
+  }
+
   @Test
   void aTornCommitIsTheEnd() throws IOException {
     await(append(KEY, 0, "a"));
