@@ -143,15 +143,28 @@ class ShareConsumerTest {
   @Test
   void fromHalfTheDeliveryLimitOnEachAttemptHasHalfAsManyRecords() throws Exception {
     ShareClients clients = queue("halved", Map.of("share.delivery.count.limit", "8"));
+    ShareFetchRequest request = rawFetch(clients).maxRecords(500).batchSize(500);
+    var partition = request.topics().getFirst().partitions().getFirst();
     try (var producer = clients.producer(Map.of())) {
       for (String value : numbers(16)) {
         producer.send(new ProducerRecord<>("halved", value)).get();
       }
     }
     List<Integer> sizes = new ArrayList<>();
-    try (var member = clients.member(Map.of())) {
+    try (Wire wire = Wire.to(process.broker())) {
       for (int deliveries = 0; deliveries < 16 * 8; deliveries += sizes.getLast()) {
-        sizes.add(handle(member, 1, _ -> AcknowledgeType.RELEASE).size());
+        var acquired = acquire(wire, request.shareSessionEpoch(sizes.size()));
+        sizes.add(
+            acquired.stream().mapToInt(it -> (int) (it.lastOffset() - it.firstOffset() + 1)).sum());
+        partition.acknowledgementBatches(
+            acquired.stream()
+                .map(
+                    it ->
+                        new ShareFetchRequest.AcknowledgementBatch()
+                            .firstOffset(it.firstOffset())
+                            .lastOffset(it.lastOffset())
+                            .acknowledgeTypes(List.of(RELEASE.id)))
+                .toList());
       }
     }
     assertThat(sizes)
@@ -177,18 +190,14 @@ class ShareConsumerTest {
   }
 
   /**
-   * Acquires a new record with a raw request, because Kafka's client might fetch again in the
-   * background.
-   *
-   * @param lockMs the duration of this lock; later locks get the broker's maximum
+   * Starts the group with one accepted record, and returns a request for those after it. Raw
+   * requests have a fixed order, while Kafka's client might fetch again in the background.
    */
-  private static Wire hold(ShareClients clients, int lockMs) throws Exception {
+  private static ShareFetchRequest rawFetch(ShareClients clients) throws Exception {
     send(clients, List.of("first"));
     try (var member = clients.member(Map.of())) {
       handle(member, 1, _ -> ACCEPT);
     }
-    send(clients, List.of("held"));
-    clients.configure(admin, Map.of("share.record.lock.duration.ms", "" + lockMs));
     var id =
         admin
             .describeTopics(List.of(clients.name()))
@@ -200,17 +209,32 @@ class ShareConsumerTest {
         new ShareFetchRequest.FetchTopic()
             .topicId(Uuid.parse(id.toString()))
             .partitions(List.of(new ShareFetchRequest.FetchPartition()));
-    Wire wire = Wire.to(process.broker());
-    var request =
-        new ShareFetchRequest()
-            .groupId(clients.name())
-            .memberId("holder")
-            .maxWaitMs(20_000)
-            .maxRecords(1)
-            .topics(List.of(topic));
+    return new ShareFetchRequest()
+        .groupId(clients.name())
+        .memberId("holder")
+        .maxWaitMs(20_000)
+        .topics(List.of(topic));
+  }
+
+  private static List<ShareFetchResponse.AcquiredRecords> acquire(
+      Wire wire, ShareFetchRequest request) throws IOException {
     var response = (ShareFetchResponse) wire.call(ApiKey.SHARE_FETCH, 2, request);
-    assertThat(response.responses().getFirst().partitions().getFirst().acquiredRecords())
-        .hasSize(1);
+    var acquired = response.responses().getFirst().partitions().getFirst().acquiredRecords();
+    assertThat(acquired).isNotEmpty();
+    return acquired;
+  }
+
+  /**
+   * Acquires a new record.
+   *
+   * @param lockMs the duration of this lock; later locks get the broker's maximum
+   */
+  private static Wire hold(ShareClients clients, int lockMs) throws Exception {
+    ShareFetchRequest request = rawFetch(clients).maxRecords(1);
+    send(clients, List.of("held"));
+    clients.configure(admin, Map.of("share.record.lock.duration.ms", "" + lockMs));
+    Wire wire = Wire.to(process.broker());
+    assertThat(acquire(wire, request)).hasSize(1);
     clients.configure(admin, Map.of("share.record.lock.duration.ms", "" + MAX_LOCK_MS));
     return wire;
   }
