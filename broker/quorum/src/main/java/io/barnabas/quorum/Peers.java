@@ -251,7 +251,10 @@ final class Peers implements NetworkChannel {
 
   private RequestChannel newChannel(Way way) {
     long timeoutMs = self.settings().requestTimeoutMs();
-    var settings = new ChannelSettings("raft-" + self.nodeId(), timeoutMs, PACE_MS, MAX_BACKOFF_MS);
+    // On a busy machine a TLS handshake can outlast a request, and must not begin anew with each.
+    ChannelSettings usual = ChannelSettings.of("raft-" + self.nodeId());
+    long setupMs = Math.max(timeoutMs, usual.setupTimeoutMs());
+    var settings = new ChannelSettings(usual.clientId(), setupMs, PACE_MS, MAX_BACKOFF_MS);
     return new RequestChannel(home, transport, way.address(), settings)
         .reconnectWhenSilent(
             way.isForNews() ? RaftNode.FETCH_MAX_WAIT_MS : timeoutMs, timeoutMs, _ -> {});

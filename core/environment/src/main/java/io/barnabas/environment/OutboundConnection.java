@@ -23,6 +23,12 @@ public interface OutboundConnection {
     return 0;
   }
 
+  /** Whether the TCP handshake is over. A TLS handshake or a login may still be under way. */
+  @Internal
+  default boolean isEstablished() {
+    return false;
+  }
+
   /** Hears what comes back over one connection. All calls come on its shard, none in another. */
   interface AnswerHandler {
     /** One whole frame; frames come in the order of the requests. */

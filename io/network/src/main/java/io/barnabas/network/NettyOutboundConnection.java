@@ -210,6 +210,11 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
   }
 
   @Override
+  public boolean isEstablished() {
+    return established;
+  }
+
+  @Override
   public long reads() {
     return reads;
   }

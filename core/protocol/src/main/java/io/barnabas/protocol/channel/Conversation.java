@@ -120,6 +120,10 @@ final class Conversation implements AnswerHandler {
     return connection.reads();
   }
 
+  boolean isEstablished() {
+    return connection.isEstablished();
+  }
+
   boolean isWaiting() {
     return !inFlight.isEmpty();
   }

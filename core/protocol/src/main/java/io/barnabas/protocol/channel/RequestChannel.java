@@ -106,6 +106,14 @@ public final class RequestChannel {
     return this;
   }
 
+  boolean isEstablished() {
+    return conversation != null && conversation.isEstablished();
+  }
+
+  long setupTimeoutMs() {
+    return settings.setupTimeoutMs();
+  }
+
   public InetSocketAddress address() {
     return address;
   }

@@ -127,7 +127,7 @@ final class SilenceWatch {
 
   private long expire(long nowNs) {
     Conversation silent = watched;
-    if (silent == null || !silent.isWaiting() || probe != null) {
+    if (silent == null || !silent.isWaiting()) {
       return DeadlineTimer.NONE;
     }
     if (silent.reads() != reads) {
@@ -151,27 +151,34 @@ final class SilenceWatch {
     if (hasPeerResponded) {
       ended = Math.min(ended + 1, MAX_DOUBLINGS);
       silent.end(new RequestTimeoutException("The connection is silent, although a new one works"));
-    } else {
-      isOverdue = true;
-      startProbe(nowNs);
+      return DeadlineTimer.NONE;
     }
-    return DeadlineTimer.NONE;
+    isOverdue = true;
+    dueNs = timer.after(Math.max(PROBE_MS, NANOSECONDS.toMillis(nowNs - silentSinceNs) / 4));
+    if (probe == null || !probe.isEstablished()) {
+      startProbe();
+    }
+    return dueNs;
   }
 
-  /** Each probe is a new connection, because TCP repeats a lost SYN at ever longer intervals. */
-  private void startProbe(long nowNs) {
+  /**
+   * Replaces a probe that has not connected, because TCP repeats a lost SYN at ever longer
+   * intervals. One that has connected stays: a new TLS handshake would slow a busy peer further.
+   */
+  private void startProbe() {
+    closeProbe();
     RequestChannel started = newChannel.get();
     probe = started;
-    long timeoutMs = Math.max(PROBE_MS, NANOSECONDS.toMillis(nowNs - silentSinceNs) / 4);
-    long endNs = timer.after(timeoutMs);
     Stages.whenDone(
-        started.ask(new ApiVersionsRequest(), ApiVersionsResponse.class, timeoutMs),
+        started.ask(new ApiVersionsRequest(), ApiVersionsResponse.class, started.setupTimeoutMs()),
         (response, failure) -> {
           if (started.equals(probe)) {
             closeProbe();
             hasPeerResponded = failure == null;
-            dueNs = hasPeerResponded ? timer.after(GRACE_MS) : endNs;
-            timer.watch(dueNs);
+            if (hasPeerResponded) {
+              dueNs = timer.after(GRACE_MS);
+              timer.watch(dueNs);
+            }
           }
         });
   }

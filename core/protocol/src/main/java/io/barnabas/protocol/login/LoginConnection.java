@@ -72,6 +72,11 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
   }
 
   @Override
+  public boolean isEstablished() {
+    return connection != null && connection.isEstablished();
+  }
+
+  @Override
   public long reads() {
     return connection == null ? 0 : connection.reads();
   }

@@ -282,6 +282,25 @@ class RequestChannelTest {
     assertThat(heard).containsExactly((short) 1, false, true, (short) 2);
   }
 
+  /** Each connection costs a busy peer a TLS handshake, which makes it slower still. */
+  @Test
+  void aSlowPeerThatHasAcceptedAProbeGetsNoFurtherOnes() {
+    channel.reconnectWhenSilent(0, TIMEOUT_MS, isReachable -> {});
+    listen();
+    pass(1);
+    server.pause(8 * SECOND_NS);
+
+    note(
+        () ->
+            channel
+                .ask(new HeartbeatRequest().generationId(1), HeartbeatResponse.class, 30_000)
+                .thenApply(HeartbeatResponse::errorCode));
+    pass(9);
+
+    assertThat(heard).containsExactly((short) 1);
+    assertThat(world.network().acceptedConnections()).isEqualTo(2);
+  }
+
   @Test
   void aResponseThatIsStillArrivingIsNoSilence() {
     Transport trickling =

@@ -84,6 +84,10 @@ public final class SimulatedClient {
     }
   }
 
+  boolean isAccepted() {
+    return server != null;
+  }
+
   void answered(byte[] frame) {
     world.trace().note(world.nowNs(), "frame out", checksum(frame));
     toClient("answer", () -> handler.onFrame(ByteBuffer.wrap(frame)));

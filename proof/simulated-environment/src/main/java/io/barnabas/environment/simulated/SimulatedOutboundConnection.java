@@ -45,6 +45,11 @@ final class SimulatedOutboundConnection implements OutboundConnection, ClientHan
             this);
   }
 
+  @Override
+  public boolean isEstablished() {
+    return client.isAccepted();
+  }
+
   boolean isClosed() {
     return closed;
   }
