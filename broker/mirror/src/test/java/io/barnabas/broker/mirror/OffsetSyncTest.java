@@ -3,16 +3,23 @@ package io.barnabas.broker.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.Topics;
+import io.barnabas.broker.simulated.TransactionalProducer;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.coordinator.group.offset.OffsetCopies;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.OffsetCommitRequest;
+import io.barnabas.protocol.message.TxnOffsetCommitRequest;
+import io.barnabas.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition;
+import io.barnabas.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic;
+import io.barnabas.protocol.message.TxnOffsetCommitResponse;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class OffsetSyncTest {
@@ -69,6 +76,34 @@ class OffsetSyncTest {
 
     assertThat(offsets()).containsExactly(9L, 6L);
     both.assertListed("group a: it has committed higher");
+  }
+
+  /** Of two commits the later record wins, even if the earlier one's transaction ends after it. */
+  @ParameterizedTest
+  @CsvSource({"true, 9", "false, 6"})
+  void aCopyWaitsForAnOpenTransactionThatHasReadFurther(boolean commits, long expected) {
+    start(Map.of());
+    WireClient coordinator = both.coordinator(both.destination, "a");
+    var producer = new TransactionalProducer(both.cluster.world(), both.destination, "copier");
+    var offset = new TxnOffsetCommitRequestPartition().committedOffset(9);
+    TxnOffsetCommitResponse response =
+        coordinator.ask(
+            5,
+            new TxnOffsetCommitRequest()
+                .transactionalId("copier")
+                .groupId("a")
+                .producerId(producer.producerId())
+                .producerEpoch(producer.epoch())
+                .topics(
+                    List.of(
+                        new TxnOffsetCommitRequestTopic().name("t").partitions(List.of(offset)))));
+    assertThat(response.topics().getFirst().partitions().getFirst().errorCode()).isZero();
+    commitAtSource(6);
+
+    producer.end(commits);
+    both.settle();
+
+    assertThat(offsets()).containsExactly(expected, 6L);
   }
 
   @Test

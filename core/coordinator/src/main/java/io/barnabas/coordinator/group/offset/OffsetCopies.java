@@ -51,6 +51,7 @@ public final class OffsetCopies {
   private static final int WANTS_UNNAMED_TAG = 10_001;
 
   private final CommittedOffsets offsets;
+  private final PendingOffsets pending;
   private final KnownGroups groups;
   private final OffsetCommits commits;
   private final TopicCatalog catalog;
@@ -59,11 +60,13 @@ public final class OffsetCopies {
 
   OffsetCopies(
       CommittedOffsets offsets,
+      PendingOffsets pending,
       KnownGroups groups,
       OffsetCommits commits,
       TopicCatalog catalog,
       String link) {
     this.offsets = offsets;
+    this.pending = pending;
     this.groups = groups;
     this.commits = commits;
     this.catalog = catalog;
@@ -175,6 +178,11 @@ public final class OffsetCopies {
     Group group = groups.find(groupId);
     if (group != null && !group.isEmpty() && group.isSubscribedTo(topic.name())) {
       return ErrorCode.NON_EMPTY_GROUP;
+    }
+    // As the later record, the copy would void the commit of an open transaction.
+    var place = new OffsetPlace(groupId, topic.name(), index);
+    if (pending.at(place).stream().anyMatch(it -> it.offset() > copy.offset())) {
+      return ErrorCode.UNSTABLE_OFFSET_COMMIT;
     }
     records.add(
         deletes

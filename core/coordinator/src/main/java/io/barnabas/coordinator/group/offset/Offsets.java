@@ -62,7 +62,7 @@ public final class Offsets {
     this.replay = new OffsetReplay(offsets, pending);
     this.groups = new KnownGroups(protocolGroups, offsets, pending, new LinkedHashSet<>());
     this.commits = new OffsetCommits(context, offsets, groups, topics, config);
-    this.copies = link -> new OffsetCopies(offsets, groups, commits, topics.get(), link);
+    this.copies = link -> new OffsetCopies(offsets, pending, groups, commits, topics.get(), link);
     this.clock = context.clock();
     this.metrics = metrics;
     this.fetches = new OffsetFetches(offsets, pending, groups, topics);
