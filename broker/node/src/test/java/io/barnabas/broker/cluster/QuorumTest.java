@@ -119,6 +119,25 @@ class QuorumTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"2500", "7000"})
+  void aLeaderIsReplacedAlthoughEachHandshakeOutlastsARaftRequest(long handshakeMs) {
+    cluster.start(1, 2, 3);
+    int leader = quorum(1, 2).leaderId();
+    int other = leader % 3 + 1;
+    int third = other % 3 + 1;
+    for (var link : List.of(cluster.link(other, third), cluster.link(third, other))) {
+      link.slowHandshakesBy(handshakeMs * 1_000_000);
+      link.forgetConnections();
+    }
+
+    cluster.kill(leader);
+    cluster.world().runFor(60_000_000_000L);
+
+    create(other, "a");
+    cluster.await(() -> topics(third).equals(List.of("a")));
+  }
+
+  @ParameterizedTest
   @CsvSource({"2, 8", "2, 9", "3, 8", "3, 9"})
   void aLeaderIsReplacedBeforeAllHaveHeardOfANewVoter(int unaware, long seed) {
     cluster = SimulatedQuorum.growing(seed);

@@ -1,8 +1,10 @@
 package io.barnabas.conformance.durability;
 
 import io.barnabas.conformance.broker.Command;
+import io.barnabas.conformance.group.Eventually;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -90,10 +92,10 @@ public final class XfsDisk implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    unmount(mountPoint);
     if (isCapped) {
       run(VOLUME, "down", mountPoint.toString());
     } else {
-      unmount(mountPoint);
       Files.delete(image);
     }
   }
@@ -109,16 +111,17 @@ public final class XfsDisk implements AutoCloseable {
         mountPoint.toString());
   }
 
-  /**
-   * Fails if a file stays open for five seconds. A process that another test is just starting holds
-   * this JVM's open files for a moment.
-   */
-  static void unmount(Path mountPoint) throws IOException {
-    run(
-        "sh",
-        "-c",
-        "for try in $(seq 50); do umount \"$0\" && exit; sleep 0.1; done; exit 1",
-        mountPoint.toString());
+  /** Retries, because a process that another test is starting briefly holds this JVM's files. */
+  static void unmount(Path mountPoint) {
+    Eventually.holds(
+        () -> {
+          try {
+            return Command.run("", List.of("umount", mountPoint.toString())).exitCode() == 0;
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        },
+        () -> mountPoint + " is busy");
   }
 
   private static String run(String... command) throws IOException {

@@ -42,7 +42,7 @@ class DiskFullTest {
 
   @AfterEach
   void unmount() throws IOException {
-    Command.run("", List.of("umount", small.toString()));
+    Command.run("", List.of("umount", "--lazy", small.toString()));
   }
 
   @Test

@@ -45,7 +45,7 @@ class DiskReserveTest {
 
   @AfterEach
   void unmount() throws IOException {
-    Command.run("", List.of("umount", small.toString()));
+    Command.run("", List.of("umount", "--lazy", small.toString()));
   }
 
   @Test

@@ -14,8 +14,11 @@ import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.conformance.wire.Wire;
 import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.message.ShareAcknowledgeRequest;
+import io.barnabas.protocol.message.ShareAcknowledgeResponse;
 import io.barnabas.protocol.message.ShareFetchRequest;
 import io.barnabas.protocol.message.ShareFetchResponse;
+import io.barnabas.protocol.message.ShareFetchResponse.AcquiredRecords;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.net.URI;
@@ -41,6 +44,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ShareConsumerTest {
   private static final int CONSOLE_PORT = Ports.free();
@@ -140,31 +145,30 @@ class ShareConsumerTest {
   }
 
   /** The expected sizes are those of Kafka 4.4. */
-  @Test
-  void fromHalfTheDeliveryLimitOnEachAttemptHasHalfAsManyRecords() throws Exception {
-    ShareClients clients = queue("halved", Map.of("share.delivery.count.limit", "8"));
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void fromHalfTheDeliveryLimitOnEachAttemptHasHalfAsManyRecords(boolean releasesInFetch)
+      throws Exception {
+    ShareClients clients =
+        queue("halved-" + releasesInFetch, Map.of("share.delivery.count.limit", "8"));
     ShareFetchRequest request = rawFetch(clients).maxRecords(500).batchSize(500);
-    var partition = request.topics().getFirst().partitions().getFirst();
     try (var producer = clients.producer(Map.of())) {
       for (String value : numbers(16)) {
-        producer.send(new ProducerRecord<>("halved", value)).get();
+        producer.send(new ProducerRecord<>(clients.name(), value)).get();
       }
     }
     List<Integer> sizes = new ArrayList<>();
     try (Wire wire = Wire.to(process.broker())) {
+      int epoch = 0;
       for (int deliveries = 0; deliveries < 16 * 8; deliveries += sizes.getLast()) {
-        var acquired = acquire(wire, request.shareSessionEpoch(sizes.size()));
+        var acquired = acquire(wire, request.shareSessionEpoch(epoch++));
         sizes.add(
             acquired.stream().mapToInt(it -> (int) (it.lastOffset() - it.firstOffset() + 1)).sum());
-        partition.acknowledgementBatches(
-            acquired.stream()
-                .map(
-                    it ->
-                        new ShareFetchRequest.AcknowledgementBatch()
-                            .firstOffset(it.firstOffset())
-                            .lastOffset(it.lastOffset())
-                            .acknowledgeTypes(List.of(RELEASE.id)))
-                .toList());
+        if (releasesInFetch) {
+          releaseIn(request, acquired);
+        } else {
+          release(wire, request.shareSessionEpoch(epoch++), acquired);
+        }
       }
     }
     assertThat(sizes)
@@ -216,12 +220,52 @@ class ShareConsumerTest {
         .topics(List.of(topic));
   }
 
-  private static List<ShareFetchResponse.AcquiredRecords> acquire(
+  private static List<AcquiredRecords> acquire(
       Wire wire, ShareFetchRequest request) throws IOException {
     var response = (ShareFetchResponse) wire.call(ApiKey.SHARE_FETCH, 2, request);
     var acquired = response.responses().getFirst().partitions().getFirst().acquiredRecords();
     assertThat(acquired).isNotEmpty();
     return acquired;
+  }
+
+  private static void releaseIn(ShareFetchRequest request, List<AcquiredRecords> acquired) {
+    var batches =
+        acquired.stream()
+            .map(
+                it ->
+                    new ShareFetchRequest.AcknowledgementBatch()
+                        .firstOffset(it.firstOffset())
+                        .lastOffset(it.lastOffset())
+                        .acknowledgeTypes(List.of(RELEASE.id)))
+            .toList();
+    request.topics().getFirst().partitions().getFirst().acknowledgementBatches(batches);
+  }
+
+  private static void release(Wire wire, ShareFetchRequest session, List<AcquiredRecords> acquired)
+      throws IOException {
+    var batches =
+        acquired.stream()
+            .map(
+                it ->
+                    new ShareAcknowledgeRequest.AcknowledgementBatch()
+                        .firstOffset(it.firstOffset())
+                        .lastOffset(it.lastOffset())
+                        .acknowledgeTypes(List.of(RELEASE.id)))
+            .toList();
+    var partition =
+        new ShareAcknowledgeRequest.AcknowledgePartition().acknowledgementBatches(batches);
+    var topic =
+        new ShareAcknowledgeRequest.AcknowledgeTopic()
+            .topicId(session.topics().getFirst().topicId())
+            .partitions(List.of(partition));
+    var request =
+        new ShareAcknowledgeRequest()
+            .groupId(session.groupId())
+            .memberId(session.memberId())
+            .shareSessionEpoch(session.shareSessionEpoch())
+            .topics(List.of(topic));
+    var response = (ShareAcknowledgeResponse) wire.call(ApiKey.SHARE_ACKNOWLEDGE, 2, request);
+    assertThat(response.responses().getFirst().partitions().getFirst().errorCode()).isZero();
   }
 
   /**

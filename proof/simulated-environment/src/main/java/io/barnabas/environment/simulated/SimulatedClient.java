@@ -18,6 +18,7 @@ public final class SimulatedClient {
   private @Nullable SimulatedConnection server;
   private boolean open = true;
   private boolean endIsKnown;
+  private long handshakeNs;
 
   SimulatedClient(
       SimulatedWorld world,
@@ -29,13 +30,15 @@ public final class SimulatedClient {
     this.linkToServer = linkToServer;
     this.linkToClient = linkToClient;
     forgettingsAtStart = forgettings();
+    handshakeNs = linkToServer.handshakeNs();
   }
 
   /** Sends a frame, without its length. Lost when the connection breaks before it arrives. */
   public void send(ByteBuffer frame) {
     byte[] bytes = new byte[frame.remaining()];
     frame.duplicate().get(bytes);
-    toServer("request", () -> arrive(bytes));
+    add(linkToServer, toServer, handshakeNs, "request", () -> arrive(bytes));
+    handshakeNs = 0;
   }
 
   private void arrive(byte[] frame) {
@@ -72,7 +75,7 @@ public final class SimulatedClient {
 
   /** Has something arrive at the server, after all that was sent before. */
   void toServer(String what, Runnable arrival) {
-    add(linkToServer, toServer, what, arrival);
+    add(linkToServer, toServer, 0, what, arrival);
   }
 
   void reach(@Nullable SimulatedListener listener, InetSocketAddress from) {
@@ -123,11 +126,11 @@ public final class SimulatedClient {
             arrival.run();
           }
         };
-    add(linkToClient, toClient, what, unlessEnded);
+    add(linkToClient, toClient, 0, what, unlessEnded);
   }
 
-  private void add(SimulatedLink link, OrderedWay way, String what, Runnable arrival) {
-    long delayNs = world.delays().network(world.randomness()) + link.slowedByNs();
+  private void add(SimulatedLink link, OrderedWay way, long extraNs, String what, Runnable arrival) {
+    long delayNs = world.delays().network(world.randomness()) + link.slowedByNs() + extraNs;
     long arrivalNs = way.arrivalNs(world.nowNs(), delayNs);
     world.add(
         arrivalNs,

@@ -14,6 +14,7 @@ public final class SimulatedLink {
   private final List<Runnable> held = new ArrayList<>();
   private boolean isCut;
   private long slowedByNs;
+  private long handshakeNs;
   private int forgettings;
 
   /** Nothing arrives any more, also not what is under way. */
@@ -25,6 +26,7 @@ public final class SimulatedLink {
   public void heal() {
     isCut = false;
     slowedByNs = 0;
+    handshakeNs = 0;
     List<Runnable> arrivals = List.copyOf(held);
     held.clear();
     arrivals.forEach(Runnable::run);
@@ -50,6 +52,16 @@ public final class SimulatedLink {
 
   long slowedByNs() {
     return slowedByNs;
+  }
+
+  /** Delays the first request of each new connection, as a TLS handshake with a busy peer does. */
+  @Internal
+  public void slowHandshakesBy(long durationNs) {
+    handshakeNs = durationNs;
+  }
+
+  long handshakeNs() {
+    return handshakeNs;
   }
 
   /** Something has come to the end of the way. */
