@@ -385,8 +385,14 @@ final class OffsetSync {
             skip(group, "it has members in this cluster that read a mirror topic");
         case INVALID_UPDATE_VERSION ->
             skip(group, "it has committed higher offsets in this cluster, which are kept");
-        case UNSTABLE_OFFSET_COMMIT ->
-            retry(group, "an open transaction in this cluster has higher offsets");
+        case UNSTABLE_OFFSET_COMMIT -> {
+          String reason = "an open transaction in this cluster has higher offsets";
+          if (isForCutover) {
+            retry(group, reason);
+          } else {
+            skip(group, reason);
+          }
+        }
         case GROUP_ID_NOT_FOUND -> skip(group, "it is a share group in this cluster");
         default -> retry(group, "committing here failed: " + error);
       }

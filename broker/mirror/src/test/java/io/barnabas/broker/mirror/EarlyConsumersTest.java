@@ -140,6 +140,19 @@ class EarlyConsumersTest {
     assertCutOver("g", 100);
   }
 
+  @Test
+  void aCopyThatClosesAJobsGapKeepsItsOpenTransaction() {
+    new Job("flink-0").read(12).commit("g", 20);
+    var producer = both.beginCommit("g", "orders", 30);
+    both.commit(both.source, "g", "orders", 12);
+    both.settle();
+
+    producer.end(true);
+    both.settle();
+
+    assertCutOver("g", 30);
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {0, 30})
   void aConsumerThatFoundNoCopyHasSkippedNothingIfItBeganEarlyEnough(long start) {

@@ -7,6 +7,7 @@ import io.barnabas.broker.security.Network;
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.Topics;
+import io.barnabas.broker.simulated.TransactionalProducer;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.metadata.acl.Acl;
@@ -50,6 +51,10 @@ import io.barnabas.protocol.message.OffsetFetchRequest;
 import io.barnabas.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopic;
 import io.barnabas.protocol.message.OffsetFetchResponse;
 import io.barnabas.protocol.message.OffsetFetchResponse.OffsetFetchResponsePartition;
+import io.barnabas.protocol.message.TxnOffsetCommitRequest;
+import io.barnabas.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition;
+import io.barnabas.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic;
+import io.barnabas.protocol.message.TxnOffsetCommitResponse;
 import io.barnabas.protocol.mirror.LinkReport;
 import io.barnabas.protocol.mirror.LinkSettings;
 import io.barnabas.protocol.mirror.MirrorAnswer;
@@ -356,6 +361,24 @@ final class LinkedClusters {
         () ->
             error(coordinator(side, group).ask(8, commitOf(group, topic, offset)))
                 == ErrorCode.NONE);
+  }
+
+  /** Commits at the destination, in a transaction that stays open. */
+  TransactionalProducer beginCommit(String group, String topic, long offset) {
+    var producer = new TransactionalProducer(cluster.world(), destination, "copier");
+    var partition = new TxnOffsetCommitRequestPartition().committedOffset(offset);
+    var request =
+        new TxnOffsetCommitRequest()
+            .transactionalId("copier")
+            .groupId(group)
+            .producerId(producer.producerId())
+            .producerEpoch(producer.epoch())
+            .topics(
+                List.of(
+                    new TxnOffsetCommitRequestTopic().name(topic).partitions(List.of(partition))));
+    TxnOffsetCommitResponse response = coordinator(destination, group).ask(5, request);
+    assertThat(response.topics().getFirst().partitions().getFirst().errorCode()).isZero();
+    return producer;
   }
 
   /** Fetches the committed offset at the destination. */

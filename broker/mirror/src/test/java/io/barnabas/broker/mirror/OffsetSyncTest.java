@@ -3,15 +3,10 @@ package io.barnabas.broker.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.Topics;
-import io.barnabas.broker.simulated.TransactionalProducer;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.coordinator.group.offset.OffsetCopies;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.OffsetCommitRequest;
-import io.barnabas.protocol.message.TxnOffsetCommitRequest;
-import io.barnabas.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition;
-import io.barnabas.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic;
-import io.barnabas.protocol.message.TxnOffsetCommitResponse;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import java.util.List;
 import java.util.Map;
@@ -83,27 +78,29 @@ class OffsetSyncTest {
   @CsvSource({"true, 9", "false, 6"})
   void aCopyWaitsForAnOpenTransactionThatHasReadFurther(boolean commits, long expected) {
     start(Map.of());
-    WireClient coordinator = both.coordinator(both.destination, "a");
-    var producer = new TransactionalProducer(both.cluster.world(), both.destination, "copier");
-    var offset = new TxnOffsetCommitRequestPartition().committedOffset(9);
-    TxnOffsetCommitResponse response =
-        coordinator.ask(
-            5,
-            new TxnOffsetCommitRequest()
-                .transactionalId("copier")
-                .groupId("a")
-                .producerId(producer.producerId())
-                .producerEpoch(producer.epoch())
-                .topics(
-                    List.of(
-                        new TxnOffsetCommitRequestTopic().name("t").partitions(List.of(offset)))));
-    assertThat(response.topics().getFirst().partitions().getFirst().errorCode()).isZero();
+    var producer = both.beginCommit("a", "t", 9);
     commitAtSource(6);
+    both.assertListed("group a: an open transaction");
+    assertThat(both.report().alerts()).isEmpty();
 
     producer.end(commits);
     both.settle();
 
     assertThat(offsets()).containsExactly(expected, 6L);
+  }
+
+  @Test
+  void aCutoverWaitsForAnOpenTransactionThatHoldsBackACopy() {
+    start(Map.of());
+    var producer = both.beginCommit("a", "t", 9);
+    both.commit(both.source, "a", "t", 6);
+    both.change(MirrorCommand.Action.CUTOVER);
+    both.settle();
+
+    producer.end(false);
+    both.awaitPromoted("t");
+
+    assertThat(offsets()).containsExactly(6L, 5L);
   }
 
   @Test

@@ -169,8 +169,10 @@ public final class OffsetCopies {
     if (deletes ? before == null || !before.isCopyIn(mirror) : copy.equals(before)) {
       return ErrorCode.NONE;
     }
+    // As the later record, any commit here would void the offset of an open transaction.
+    List<CommittedOffset> open = pending.at(new OffsetPlace(groupId, topic.name(), index));
     if (before != null && before.isLocalIn(mirror) && before.offset() > copy.offset()) {
-      if (before.readFrom() > 0 && before.readFrom() <= copy.offset()) {
+      if (before.readFrom() > 0 && before.readFrom() <= copy.offset() && open.isEmpty()) {
         records.add(OffsetRecords.commit(groupId, topic.name(), index, before.withReadFrom(0)));
       }
       return ErrorCode.INVALID_UPDATE_VERSION;
@@ -179,9 +181,7 @@ public final class OffsetCopies {
     if (group != null && !group.isEmpty() && group.isSubscribedTo(topic.name())) {
       return ErrorCode.NON_EMPTY_GROUP;
     }
-    // As the later record, the copy would void the commit of an open transaction.
-    var place = new OffsetPlace(groupId, topic.name(), index);
-    if (pending.at(place).stream().anyMatch(it -> it.offset() > copy.offset())) {
+    if (open.stream().anyMatch(it -> it.offset() > copy.offset())) {
       return ErrorCode.UNSTABLE_OFFSET_COMMIT;
     }
     records.add(

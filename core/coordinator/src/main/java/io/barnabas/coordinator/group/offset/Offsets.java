@@ -134,8 +134,10 @@ public final class Offsets {
     return Decision.of(records, !records.isEmpty());
   }
 
+  /** None while a transaction has an offset there, because the explanation would void it. */
   private @Nullable CommittedOffset jump(String groupId, OffsetSpan name) {
-    CommittedOffset found = offsets.find(new OffsetPlace(groupId, name.topic(), name.partition()));
+    var place = new OffsetPlace(groupId, name.topic(), name.partition());
+    CommittedOffset found = pending.contains(place) ? null : offsets.find(place);
     return found != null && found.expireTimestampMs() == CommittedOffset.JUMP ? found : null;
   }
 
