@@ -119,7 +119,7 @@ class QuorumTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2500", "7000"})
+  @CsvSource({"1800", "2500", "3800", "7000"})
   void aLeaderIsReplacedAlthoughEachHandshakeOutlastsARaftRequest(long handshakeMs) {
     cluster.start(1, 2, 3);
     int leader = quorum(1, 2).leaderId();
