@@ -37,13 +37,14 @@ record Verification(MirrorAdmin admin, String link, PrintStream out) {
    */
   void verify(TopicChoice choice, boolean readsAll, int seconds) {
     LinkStatus status = admin.status(link);
-    if (choice.isAll()) {
-      MirrorText.section(out, "Not copied", status.notCopied());
-    } else {
+    List<String> notCopied = choice.isAll() ? status.notCopied() : List.of();
+    MirrorText.section(out, "Not copied", notCopied);
+    if (!choice.isAll()) {
       var _ = choice.of(status);
     }
     MirrorAnswer.Compared found = compare(choice, seconds, UNKNOWN);
     List<Difference> differences = new ArrayList<>(found.differences());
+    differences.removeIf(it -> it.isRemark() && notCopied.contains(it.text()));
     if (readsAll) {
       compareRecords(found.spans(), seconds)
           .forEach(

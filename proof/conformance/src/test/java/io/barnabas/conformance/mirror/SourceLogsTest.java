@@ -215,6 +215,7 @@ class SourceLogsTest {
       link.run("--recover --topics .*");
       topics.forEach(it -> it.awaitCopy(target));
       target.await(() -> link.run("--describe"));
+      assertThat(link.run("--verify")).containsOnlyOnce("overtaken-0: the source deleted");
       link.run("--cutover");
       target.topic("running").awaitCommitted("readers", 0);
     }

@@ -220,8 +220,8 @@ class ShareConsumerTest {
         .topics(List.of(topic));
   }
 
-  private static List<AcquiredRecords> acquire(
-      Wire wire, ShareFetchRequest request) throws IOException {
+  private static List<AcquiredRecords> acquire(Wire wire, ShareFetchRequest request)
+      throws IOException {
     var response = (ShareFetchResponse) wire.call(ApiKey.SHARE_FETCH, 2, request);
     var acquired = response.responses().getFirst().partitions().getFirst().acquiredRecords();
     assertThat(acquired).isNotEmpty();
