@@ -142,9 +142,9 @@ final class QuorumContact {
       log.info("The active controller is reachable again");
     } else {
       log.error(
-          "{}: no active controller responds to this node, so leader elections and ISR changes have stopped. Unreachable brokers: {}",
+          "{}: no active controller responds to this node, so leader elections and ISR changes have stopped{}",
           config.cluster().isQuorum() ? "Lost the controller quorum" : "Lost the controller",
-          next.unreachable());
+          next.unreachable().isEmpty() ? "" : ". Unreachable brokers: " + next.unreachable());
     }
   }
 }
