@@ -19,6 +19,7 @@ import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.real.DiskThreads;
+import io.barnabas.environment.real.FileRules;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.ThreadShard;
 import io.barnabas.environment.task.Stages;
@@ -311,10 +312,13 @@ public final class RestoreCommand implements Runnable {
     boolean isOnlyVoter = folder.isOnlyVoter(standalone);
     LogDirectories directories = new LogDirectories(server);
     requireUnused(directories, folder, target.clusterId());
-    if (server.storage().logDirs().stream().map(Path::of).anyMatch(CollidingTopics::ignoresCase)) {
+    if (server.storage().logDirs().stream().map(Path::of).anyMatch(UnstorableTopics::ignoresCase)) {
       var trial = new ClusterRestore(shard, store, server, _ -> {});
-      CollidingTopics.refuse(
-          await(shard, () -> trial.run(target, ClusterRestore.Mode.DRY_RUN)).topics());
+      var topics = await(shard, () -> trial.run(target, ClusterRestore.Mode.DRY_RUN)).topics();
+      UnstorableTopics.refuseCollisions(topics);
+      if (FileRules.reserveDeviceNames()) {
+        UnstorableTopics.refuseDeviceNames(topics);
+      }
     }
     ClusterImage image = restore.get();
     directories.format(unformatted(server, target.clusterId()), target.clusterId());

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.CoordinatorTopics;
@@ -29,6 +30,12 @@ public final class TopicNameRules {
   /** Whether a topic may have this name at all. */
   public static boolean isLegal(String name) {
     return fault(name) == null;
+  }
+
+  /** Whether Windows refuses the folders of a topic with this name. */
+  @Internal
+  public static boolean isDeviceName(String name) {
+    return DEVICE.matcher(name).lookingAt();
   }
 
   /** Checks the name of a new topic. */

@@ -129,7 +129,8 @@ public final class SimulatedClient {
     add(linkToClient, toClient, 0, what, unlessEnded);
   }
 
-  private void add(SimulatedLink link, OrderedWay way, long extraNs, String what, Runnable arrival) {
+  private void add(
+      SimulatedLink link, OrderedWay way, long extraNs, String what, Runnable arrival) {
     long delayNs = world.delays().network(world.randomness()) + link.slowedByNs() + extraNs;
     long arrivalNs = way.arrivalNs(world.nowNs(), delayNs);
     world.add(

@@ -1,6 +1,7 @@
 package io.barnabas.cli.metadata;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.metadata.controller.TopicNameRules;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.image.TopicsImage;
 import java.io.IOException;
@@ -9,9 +10,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** Keeps a restore from bringing topics that differ only in case to a disk that ignores case. */
-final class CollidingTopics {
-  private CollidingTopics() {}
+/** Keeps a restore from bringing topics to a disk that can't have their folders. */
+final class UnstorableTopics {
+  private UnstorableTopics() {}
 
   /** Probes the nearest existing folder, because a log directory may not be formatted yet. */
   static boolean ignoresCase(Path directory) {
@@ -31,7 +32,7 @@ final class CollidingTopics {
     }
   }
 
-  static void refuse(TopicsImage topics) {
+  static void refuseCollisions(TopicsImage topics) {
     List<String> names =
         topics.all().stream()
             .map(TopicImage::name)
@@ -41,6 +42,20 @@ final class CollidingTopics {
     if (!names.isEmpty()) {
       throw new ClientException(
           "file names ignore case in log.dirs, so the topics %s would share folders. Use a case-sensitive disk, or leave one of each pair out with --without"
+              .formatted(names));
+    }
+  }
+
+  static void refuseDeviceNames(TopicsImage topics) {
+    List<String> names =
+        topics.all().stream()
+            .map(TopicImage::name)
+            .filter(TopicNameRules::isDeviceName)
+            .sorted()
+            .toList();
+    if (!names.isEmpty()) {
+      throw new ClientException(
+          "Windows reserves the folder names of the topics %s. Restore on another system, or leave them out with --without"
               .formatted(names));
     }
   }
