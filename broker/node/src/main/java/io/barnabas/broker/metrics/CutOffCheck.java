@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  */
 final class CutOffCheck {
   private static final int WITNESSES = 3;
-  private static final long TIMEOUT_MS = 2_000;
+  private static final ChannelSettings SETTINGS = ChannelSettings.of("readiness");
 
   private final BrokerConfig config;
   private final Shard home;
@@ -94,9 +94,12 @@ final class CutOffCheck {
       return CompletableFuture.completedStage(false);
     }
     var address = InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port());
-    var channel = new RequestChannel(home, transport, address, ChannelSettings.of("readiness"));
+    var channel = new RequestChannel(home, transport, address, SETTINGS);
     return channel
-        .ask(new MetadataRequest().topics(List.of()), MetadataResponse.class, TIMEOUT_MS)
+        .ask(
+            new MetadataRequest().topics(List.of()),
+            MetadataResponse.class,
+            SETTINGS.setupTimeoutMs())
         .handle(
             outcome(
                 (response, _) -> {

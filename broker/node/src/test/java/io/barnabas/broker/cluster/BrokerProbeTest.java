@@ -6,11 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.Warnings;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.simulated.SimulatedNetwork;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.metadata.session.BrokerProbe;
 import io.barnabas.protocol.message.DescribeQuorumRequest;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -218,6 +224,30 @@ class BrokerProbeTest {
     cluster.world().runFor(12_000 * MS_NS);
 
     assertThat(warnings.with("Broker 1 is fenced")).isEmpty();
+  }
+
+  @Test
+  void aHandshakeThatOutlastsAProbeServesTheNext() {
+    SimulatedQuorum cluster = combined(10_000);
+    cluster.world().runFor(30_000 * MS_NS); // until the nodes open no more connections
+    cluster.link(1, 2).slowHandshakesBy(3_000 * MS_NS);
+    Shard shard = cluster.process(1).shards().getFirst();
+    var probe = new BrokerProbe(shard, cluster.process(1).transport(), "INTERNAL");
+    Supplier<Boolean> isRefused =
+        () -> {
+          var result = new CompletableFuture<Boolean>();
+          var address = SimulatedNetwork.address(10_002);
+          shard.execute(() -> Stages.onSuccess(probe.refuses(address), result::complete));
+          return cluster.await(result);
+        };
+    long connections = cluster.world().network().acceptedConnections();
+
+    assertThat(List.of(isRefused.get(), isRefused.get())).containsOnly(false);
+    assertThat(cluster.world().network().acceptedConnections()).isEqualTo(connections + 1);
+
+    assertThat(isRefused.get()).isFalse();
+    cluster.kill(2);
+    assertThat(isRefused.get()).isTrue();
   }
 
   @Test

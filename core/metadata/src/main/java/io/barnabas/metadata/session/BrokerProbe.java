@@ -15,7 +15,10 @@ import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +34,14 @@ public final class BrokerProbe {
   private static final long RETRY_MS = 20;
 
   private static final int MAX_TRIES = 50;
+  private static final ChannelSettings SETTINGS = ChannelSettings.of("controller");
 
   private final Shard shard;
   private final Transport transport;
   private final String listener;
+
+  /** Connections whose TLS handshake outlasted a probe. A new one would slow the peer further. */
+  private final Map<InetSocketAddress, RequestChannel> slow = new HashMap<>();
 
   /** For a node that does not know the inter-broker listener. */
   public BrokerProbe(Shard shard, Transport transport) {
@@ -97,16 +104,33 @@ public final class BrokerProbe {
 
   private CompletionStage<Result> probe(InetSocketAddress address, int tries) {
     RequestChannel channel =
-        new RequestChannel(shard, transport, address, ChannelSettings.of("controller"));
+        Objects.requireNonNullElseGet(
+            slow.remove(address), () -> new RequestChannel(shard, transport, address, SETTINGS));
     return channel
         .ask(new ApiVersionsRequest(), ApiVersionsResponse.class, PATIENCE_MS)
         .handle(
             outcome(
                 (_, failure) -> {
-                  channel.close();
+                  release(channel, failure);
                   return conclude(address, tries, failure);
                 }))
         .thenCompose(it -> it);
+  }
+
+  private void release(RequestChannel channel, @Nullable Throwable failure) {
+    if (failure instanceof RequestTimeoutException
+        && channel.isEstablished()
+        && slow.putIfAbsent(channel.address(), channel) == null) {
+      Stages.runAfter(
+          Stages.after(shard, SETTINGS.setupTimeoutMs()),
+          () -> {
+            if (slow.remove(channel.address(), channel)) {
+              channel.close();
+            }
+          });
+    } else {
+      channel.close();
+    }
   }
 
   private CompletionStage<Result> conclude(

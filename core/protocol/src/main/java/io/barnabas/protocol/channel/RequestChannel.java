@@ -106,7 +106,9 @@ public final class RequestChannel {
     return this;
   }
 
-  boolean isEstablished() {
+  /** Whether the peer has accepted a connection. Its TLS handshake may still be under way. */
+  @Internal
+  public boolean isEstablished() {
     return conversation != null && conversation.isEstablished();
   }
 
