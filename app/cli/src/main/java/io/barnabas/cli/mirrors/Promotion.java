@@ -208,14 +208,13 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, CommandPoller 
             ? PENDING
             : "The failover continues. Run --failover to wait for it again.");
     LinkStatus after = admin.status(link).only(asked::contains);
-    // Leaders stop reporting gaps after promotion, so take the gaps from the earlier status.
+    // The link stops reporting on a promoted topic. Only a cutover has copied its offsets since.
+    Stream<String> earlier =
+        action == Action.CUTOVER
+            ? before.topics().stream().flatMap(TopicStatus::gaps)
+            : before.notCopied().stream();
     MirrorText.section(
-        out,
-        "Not copied",
-        Stream.concat(
-                after.notCopied().stream(), before.topics().stream().flatMap(TopicStatus::gaps))
-            .distinct()
-            .toList());
+        out, "Not copied", Stream.concat(after.notCopied().stream(), earlier).distinct().toList());
     out.println("Writable: " + MirrorText.topics(List.copyOf(asked)));
     return after;
   }

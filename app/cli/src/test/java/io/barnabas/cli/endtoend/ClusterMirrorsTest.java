@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.cli.ToolRun;
 import io.barnabas.cli.configs.ConfigsCommand;
+import io.barnabas.cli.groups.ConsumerGroupsCommand;
 import io.barnabas.cli.mirrors.ClusterMirrorsCommand;
 import io.barnabas.cli.producer.ConsoleProducerCommand;
 import io.barnabas.cli.topics.TopicsCommand;
@@ -164,6 +165,20 @@ class ClusterMirrorsTest {
       write(destination, "t.a", 1);
       assertThat(fails("t --cutover")).contains("records may be missing");
     }
+  }
+
+  @Test
+  void aFailoverOfSomeTopicsListsTheGroupsThatWereNotCopied() {
+    write(source, "part.a", 3);
+    write(source, "part.b", 1);
+    does("part --create --topics part.*" + from(source));
+    awaitDescribed("part", "part.a 0 3 3 0 COPYING");
+    String reset = "--reset-offsets --execute --group early --topic part.a --to-offset ";
+    assertThat(destination.run(ConsumerGroupsCommand::new, reset + 3).exitCode()).isZero();
+    assertThat(source.run(ConsumerGroupsCommand::new, reset + 1).exitCode()).isZero();
+    awaitDescribed("part", "group early");
+
+    assertThat(does("part --failover --topics part.a")).contains("Not copied:", "group early");
   }
 
   @Test

@@ -146,11 +146,15 @@ class EarlyConsumersTest {
     var producer = both.beginCommit("g", "orders", 30);
     both.commit(both.source, "g", "orders", 12);
     both.settle();
+    both.assertListed("group g: an open transaction");
+    both.change(Action.CUTOVER);
+    both.settle();
+    assertThat(both.report().alerts()).isEmpty();
 
     producer.end(true);
-    both.settle();
+    both.awaitPromoted("orders");
 
-    assertCutOver("g", 30);
+    assertThat(both.offset("g", "orders")).isEqualTo(30);
   }
 
   @ParameterizedTest

@@ -172,7 +172,10 @@ public final class OffsetCopies {
     // As the later record, any commit here would void the offset of an open transaction.
     List<CommittedOffset> open = pending.at(new OffsetPlace(groupId, topic.name(), index));
     if (before != null && before.isLocalIn(mirror) && before.offset() > copy.offset()) {
-      if (before.readFrom() > 0 && before.readFrom() <= copy.offset() && open.isEmpty()) {
+      if (before.readFrom() > 0 && before.readFrom() <= copy.offset()) {
+        if (!open.isEmpty()) {
+          return ErrorCode.UNSTABLE_OFFSET_COMMIT;
+        }
         records.add(OffsetRecords.commit(groupId, topic.name(), index, before.withReadFrom(0)));
       }
       return ErrorCode.INVALID_UPDATE_VERSION;
