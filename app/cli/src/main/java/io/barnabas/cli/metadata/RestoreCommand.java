@@ -19,7 +19,6 @@ import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.real.DiskThreads;
-import io.barnabas.environment.real.FileRules;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.ThreadShard;
 import io.barnabas.environment.task.Stages;
@@ -312,14 +311,12 @@ public final class RestoreCommand implements Runnable {
     boolean isOnlyVoter = folder.isOnlyVoter(standalone);
     LogDirectories directories = new LogDirectories(server);
     requireUnused(directories, folder, target.clusterId());
-    if (server.storage().logDirs().stream().map(Path::of).anyMatch(UnstorableTopics::ignoresCase)) {
-      var trial = new ClusterRestore(shard, store, server, _ -> {});
-      var topics = await(shard, () -> trial.run(target, ClusterRestore.Mode.DRY_RUN)).topics();
-      UnstorableTopics.refuseCollisions(topics);
-      if (FileRules.reserveDeviceNames()) {
-        UnstorableTopics.refuseDeviceNames(topics);
-      }
-    }
+    UnstorableTopics.refuse(
+        server.storage().logDirs(),
+        () -> {
+          var trial = new ClusterRestore(shard, store, server, _ -> {});
+          return await(shard, () -> trial.run(target, ClusterRestore.Mode.DRY_RUN)).topics();
+        });
     ClusterImage image = restore.get();
     directories.format(unformatted(server, target.clusterId()), target.clusterId());
     boolean hasFirstVoter;

@@ -1,6 +1,7 @@
 package io.barnabas.cli.metadata;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.real.FileRules;
 import io.barnabas.metadata.controller.TopicNameRules;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.image.TopicsImage;
@@ -9,13 +10,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 
 /** Keeps a restore from bringing topics to a disk that can't have their folders. */
 final class UnstorableTopics {
   private UnstorableTopics() {}
 
+  /** Runs the dry run only if a log directory ignores case, as those on Windows do. */
+  static void refuse(List<String> logDirs, Supplier<TopicsImage> dryRun) {
+    if (logDirs.stream().map(Path::of).anyMatch(UnstorableTopics::ignoresCase)) {
+      TopicsImage topics = dryRun.get();
+      refuseCollisions(topics);
+      if (FileRules.reserveDeviceNames()) {
+        refuseDeviceNames(topics);
+      }
+    }
+  }
+
   /** Probes the nearest existing folder, because a log directory may not be formatted yet. */
-  static boolean ignoresCase(Path directory) {
+  private static boolean ignoresCase(Path directory) {
     Path parent = directory.toAbsolutePath().getParent();
     if (!Files.exists(directory) && parent != null) {
       return ignoresCase(parent);
