@@ -6,15 +6,19 @@ import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.environment.Exchange;
+import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Transport.FrameHandler;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.RequestFrame;
+import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.DescribeQuorumRequest;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +85,7 @@ class ClusterSettingEffectsTest {
     assertThat(topic.partition().isr().contains(2)).isEqualTo(staysInSync);
   }
 
-  /** Counts the requests to a fake second voter, which closes the connection or never responds. */
+  /** Counts the fetches from a fake second voter, which then hangs up or stays silent. */
   private static int requestsIn10s(String line, boolean hangsUp) {
     SimulatedQuorum quorum = SimulatedQuorum.ofVoters(7, 2);
     AtomicInteger requests = new AtomicInteger();
@@ -96,11 +100,12 @@ class ClusterSettingEffectsTest {
                     new FrameHandler() {
                       @Override
                       public void onFrame(Exchange exchange) {
-                        String frame =
-                            StandardCharsets.ISO_8859_1
-                                .decode(exchange.frame().duplicate())
-                                .toString();
-                        requests.addAndGet(frame.contains("connection-probe") ? 0 : 1);
+                        RequestFrame frame = RequestFrame.read(exchange.frame());
+                        if (frame.apiKey() == ApiKey.API_VERSIONS) {
+                          exchange.respond(versions(frame));
+                          return;
+                        }
+                        requests.incrementAndGet();
                         exchange.complete();
                         if (hangsUp) {
                           connection.close("no voter");
@@ -115,6 +120,16 @@ class ClusterSettingEffectsTest {
             1, PropertiesText.parse(line, List.of("controller.quorum.election.timeout.ms=60000")));
     world.runFor(10_000 * MS_NS);
     return requests.get();
+  }
+
+  private static Outbound versions(RequestFrame request) {
+    var fetch =
+        new ApiVersionsResponse.ApiVersion()
+            .apiKey(ApiKey.FETCH.id())
+            .maxVersion(ApiKey.FETCH.highestVersion());
+    var response = new ApiVersionsResponse().apiKeys(List.of(fetch));
+    return ResponseFrame.encode(
+        request.correlationId(), ApiKey.API_VERSIONS, request.version(), response);
   }
 
   private static long measure(String probe, String file) {
