@@ -6,7 +6,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.barnabas</groupId>
   <artifactId>barnabas</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Barnabas</name>
   <description>Barnabas is a broker that speaks Apache Kafka's protocol, with a client library and a test kit.</description>

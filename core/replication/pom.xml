@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.barnabas</groupId>
     <artifactId>barnabas</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>barnabas-replication</artifactId>

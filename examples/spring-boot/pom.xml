@@ -10,7 +10,7 @@
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <spring-boot.version>4.2.0</spring-boot.version>
-    <barnabas.version>0.7.0</barnabas.version>
+    <barnabas.version>0.8.0</barnabas.version>
   </properties>
 
   <dependencyManagement>

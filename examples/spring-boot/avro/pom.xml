@@ -24,7 +24,7 @@
     <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>1.12.2</version></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-test</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka-test</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-test</artifactId><version>0.7.0</version><scope>test</scope></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-test</artifactId><version>0.8.0</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>
