@@ -2,7 +2,6 @@ package io.barnabas.cli;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
-import io.barnabas.environment.Internal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -15,7 +14,6 @@ import picocli.CommandLine.ParseResult;
  * Derives warnings from the client settings on a tool's command line, whichever options the tool
  * has for them.
  */
-@Internal
 public final class ClientHints {
   private static final Pattern USER = Pattern.compile("\\busername\\s*=\\s*[\"']?([^\"'\\s;]+)");
 

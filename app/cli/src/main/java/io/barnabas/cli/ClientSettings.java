@@ -3,7 +3,6 @@ package io.barnabas.cli;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.text.UserProperties;
 import io.barnabas.environment.text.UserText;
 import io.barnabas.environment.text.UserTextException;
@@ -32,14 +31,12 @@ public final class ClientSettings {
   }
 
   /** A client for administration, with the file's settings; connects when it is asked something. */
-  @Internal
   public static Cluster cluster(String bootstrapServers, @Nullable Path file) {
     ClientProperties settings = merged(file, List.of("bootstrap.servers=" + bootstrapServers));
     return Cluster.of(settings, "barnabas-cli");
   }
 
   /** Sets what an option stands for, if it is given. */
-  @Internal
   public static void putIfGiven(Map<String, String> settings, String name, @Nullable Object value) {
     if (value != null) {
       settings.put(name, value.toString());
@@ -64,7 +61,6 @@ public final class ClientSettings {
   }
 
   /** Warns of each name that resembles a known one. Other names may be meant for a plugin. */
-  @Internal
   public static void warnOfMisspelt(Set<String> names, List<String> known, PrintStream err) {
     for (String name : names) {
       if (known.stream().noneMatch(it -> name.equals(it) || name.startsWith(it + "."))) {

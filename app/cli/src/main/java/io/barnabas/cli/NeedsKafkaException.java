@@ -1,7 +1,6 @@
 package io.barnabas.cli;
 
 import io.barnabas.cli.windows.JvmCommands;
-import io.barnabas.environment.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,7 +11,6 @@ import java.util.List;
  * then reruns the whole command with Apache Kafka's tool, so throw this before reading input or
  * printing output.
  */
-@Internal
 public final class NeedsKafkaException extends UsageException {
   private final String mainClass;
 

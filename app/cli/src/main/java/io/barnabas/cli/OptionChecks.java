@@ -1,13 +1,11 @@
 package io.barnabas.cli;
 
-import io.barnabas.environment.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks which options go together. A failed check throws {@link UsageException}. */
-@Internal
 public final class OptionChecks {
   private OptionChecks() {}
 

@@ -3,13 +3,11 @@ package io.barnabas.cli;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.network.ConnectionException;
-import io.barnabas.environment.Internal;
 
 /**
  * Reports an unreachable cluster when a producer tool starts and has no record to send yet. From
  * the first record on, the client library reports outages.
  */
-@Internal
 public final class OutageNotice implements AutoCloseable {
   private static final long CHECK_MS = 500;
   private final Thread watcher;

@@ -1,6 +1,5 @@
 package io.barnabas.cli;
 
-import io.barnabas.environment.Internal;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * Lines of words in columns, which begin below the column's title. A column is as wide as its
  * longest word, and at least as wide as in Kafka's tool.
  */
-@Internal
 public final class TextTable<T> {
   private static final String NOTHING = "-";
 

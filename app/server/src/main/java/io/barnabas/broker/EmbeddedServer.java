@@ -1,7 +1,6 @@
 package io.barnabas.broker;
 
 import io.barnabas.console.Probes;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.config.PropertiesText;
@@ -20,7 +19,6 @@ import java.util.function.Consumer;
  * Runs a test kit node, in the test JVM or in a child process. The API uses only JDK types, because
  * the kit calls it across class loaders.
  */
-@Internal
 public final class EmbeddedServer {
   /** Avoids a host name lookup at startup, which can take seconds on macOS. */
   private static final String HOST = "127.0.0.1";

@@ -2,7 +2,6 @@ package io.barnabas.observability;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.environment.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -15,7 +14,6 @@ import java.util.Properties;
  * @param commit the commit, as {@code src/assembly/Commit.java} prints it
  * @param kafkaVersion the Apache Kafka release whose protocol this build implements
  */
-@Internal
 public record BuildInfo(String version, String commit, String kafkaVersion) {
   public static final BuildInfo CURRENT = load();
 

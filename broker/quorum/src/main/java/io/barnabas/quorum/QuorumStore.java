@@ -1,6 +1,5 @@
 package io.barnabas.quorum;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Stages;
@@ -203,7 +202,6 @@ public final class QuorumStore implements SharedStore {
     return node.kraftVersion();
   }
 
-  @Internal
   @Override
   public boolean isVoter(int nodeId) {
     return node.isVoter(nodeId);
@@ -260,7 +258,6 @@ public final class QuorumStore implements SharedStore {
     return leaderWatch.silentLeader();
   }
 
-  @Internal
   @Override
   public void resign() {
     if (leaderId != member.nodeId() || hasFailed || node.isOnlyVoter()) {
@@ -278,7 +275,6 @@ public final class QuorumStore implements SharedStore {
     owed.failAll(new NotLeaderException(epoch, epoch));
   }
 
-  @Internal
   @Override
   public void lookForLeader() {
     if (isDeaf()) {

@@ -15,7 +15,6 @@ public interface Clock {
    * A counter that grows by the time that the machine sleeps, during which {@link #monotonicNs}
    * stands still. Constant where the system does not tell. Slow.
    */
-  @Internal
   default long suspendedMs() {
     return 0;
   }

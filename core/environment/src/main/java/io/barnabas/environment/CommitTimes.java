@@ -6,7 +6,6 @@ import java.util.Arrays;
  * How long a device's journal commits have taken, each with its write and its sync. Not
  * thread-safe.
  */
-@Internal
 public final class CommitTimes {
   /** A count and not a period, so that an idle broker still knows its disk. */
   public static final int KEPT = 1_000;

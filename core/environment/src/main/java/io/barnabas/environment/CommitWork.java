@@ -15,17 +15,14 @@ public interface CommitWork<E, R> {
   List<R> commit(Volume volume, List<E> entries) throws IOException;
 
   /** May be called in a pause, to do what a later commit would have to wait for. Blocking. */
-  @Internal
   default void prepare(Volume volume) {}
 
   /** Whether the pause before a commit suggests that the next one leaves time to prepare. */
-  @Internal
   static boolean leavesTime(long pauseNs, long commitNs) {
     return pauseNs > 2 * commitNs;
   }
 
   /** Chooses the entries of the next commit, at least one; the others wait. Null chooses all. */
-  @Internal
   default @Nullable Predicate<E> choose(Iterable<E> waiting) {
     return null;
   }

@@ -25,7 +25,6 @@ public interface Connection {
   }
 
   /** Empty without TLS. */
-  @Internal
   default Optional<SSLSession> tlsSession() {
     return Optional.empty();
   }

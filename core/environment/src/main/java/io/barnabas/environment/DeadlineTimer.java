@@ -29,7 +29,6 @@ public final class DeadlineTimer {
     this(shard.clock(), shard.timers(), expire);
   }
 
-  @Internal
   public DeadlineTimer(Clock clock, Timers timers, LongUnaryOperator expire) {
     this.clock = clock;
     this.timers = timers;

@@ -21,7 +21,6 @@ public interface Disk {
    * The lane for a key and a class of work, which the device's {@link #scheduler} admits and
    * counts.
    */
-  @Internal
   default Lane lane(DiskUse use, int key) {
     return use.pool() == DiskUse.Pool.COLD ? coldLane(key) : lane(key);
   }
@@ -35,7 +34,6 @@ public interface Disk {
   Lane coldLane(int key);
 
   /** The lane for a client's read of a range. It needs no admission if the range is in memory. */
-  @Internal
   default Lane laneToRead(FileSlice slice, int key) {
     Disk disk = of(slice.file());
     return slice.file().isInMemory(slice.position(), slice.sizeBytes())
@@ -44,7 +42,6 @@ public interface Disk {
   }
 
   /** The scheduler of this disk's device. By default each caller has its own, so nothing waits. */
-  @Internal
   default DiskScheduler scheduler(Clock clock) {
     return new DiskScheduler(clock, Runnable::run);
   }
@@ -53,26 +50,22 @@ public interface Disk {
    * Looks up the directory's device, whose scheduler it shares from then on. Blocking, and due when
    * the directory is opened: its disk may have been mounted after the start.
    */
-  @Internal
   default void findDevice() {}
 
   /**
    * The disk of a log directory, or of the metadata log's. Its lanes share no thread with another
    * directory's, so all work on its files belongs there.
    */
-  @Internal
   default Disk of(Path directory) {
     return this;
   }
 
   /** The lane for a directory's own files, and for the names in it. */
-  @Internal
   default Lane laneOf(Path directory) {
     return of(directory).lane(directory.hashCode());
   }
 
   /** The disk of a file in a partition's folder. */
-  @Internal
   default Disk of(VolumeFile segment) {
     return of(segment.path().resolveSibling("").resolveSibling(""));
   }
@@ -80,13 +73,11 @@ public interface Disk {
   /**
    * Whether this is one of several disks, and a call to it has lasted {@link DiskWait#STALL_MS}.
    */
-  @Internal
   default boolean isStalled() {
     return false;
   }
 
   /** Does work on a thread of its own: one that spans two disks must hold up no third. */
-  @Internal
   default <T> CompletionStage<T> runApart(Shard caller, DiskWork<T> work) {
     CommitLane<DiskWork<T>, T> lane = commitLane((volume, all) -> List.of(work.run(volume)));
     CompletionStage<T> done = lane.submit(caller, work);
@@ -98,7 +89,6 @@ public interface Disk {
    * For how long the oldest call to the device that is under way has lasted; 0 without one. A disk
    * that can't tell says {@link Long#MAX_VALUE}.
    */
-  @Internal
   default long longestCallMs() {
     return Long.MAX_VALUE;
   }

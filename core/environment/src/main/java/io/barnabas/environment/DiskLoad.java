@@ -11,7 +11,6 @@ import java.util.Map;
  * @param saturation the part of that time, from 0 to 1, in which commits had to queue at the device
  * @param shortage what the device lacks while it is saturated
  */
-@Internal
 public record DiskLoad(
     Map<DiskUse, Traffic> totals,
     Map<DiskUse, Traffic> perSecond,

@@ -1,7 +1,6 @@
 package io.barnabas.environment;
 
 /** Counts the device traffic of one class of work. Thread-safe. */
-@Internal
 public interface DiskMeter {
   /** Cloud volumes count a larger transfer as several requests. */
   int REQUEST_BYTES = 256 << 10;

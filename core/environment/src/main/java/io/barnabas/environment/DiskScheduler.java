@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * acknowledgement waits for starts at once. Background work waits for a <em>turn</em>, in which it
  * keeps at most one {@linkplain DiskMeter#pieceBytes piece} at the device. Thread-safe.
  */
-@Internal
 public final class DiskScheduler {
   private static final long REST_CHECK_MS = 100;
 

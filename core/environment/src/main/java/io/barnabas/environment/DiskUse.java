@@ -3,7 +3,6 @@ package io.barnabas.environment;
 import java.util.Locale;
 
 /** The classes of disk work, which {@link DiskScheduler} orders and counts. */
-@Internal
 public enum DiskUse {
   /** Commits of the journal. */
   JOURNAL(0),

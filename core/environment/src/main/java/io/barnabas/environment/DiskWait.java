@@ -8,7 +8,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Stops waiting for a stalled log directory, so that work across all directories can finish. */
-@Internal
 public record DiskWait(Shard shard, Path directory) {
   public static final long STALL_MS = 3_000;
   private static final long CHECK_MS = 1_000;

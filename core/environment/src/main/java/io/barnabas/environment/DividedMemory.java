@@ -8,7 +8,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * half is shared by the shards that use any memory. Fixed parts alone would leave a single busy
  * partition very little memory on a large machine.
  */
-@Internal
 public final class DividedMemory {
   private final long reservedBytes;
   private final long poolBytes;

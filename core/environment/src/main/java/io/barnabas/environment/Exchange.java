@@ -24,13 +24,11 @@ public interface Exchange {
    * @param reason its size, the limit and the remedy
    * @param isLasting false if the frame would fit while the broker has less other work
    */
-  @Internal
   record Shortage(String reason, boolean isLasting) {}
 
   /**
    * Null, unless this is a Produce request that did not fit the memory and has lost its records.
    */
-  @Internal
   default @Nullable Shortage shortage() {
     return null;
   }
@@ -57,7 +55,6 @@ public interface Exchange {
   void complete();
 
   /** Keeps the frame's memory beyond the response, until the result is run on this shard. */
-  @Internal
   default Runnable retain() {
     return () -> {};
   }

@@ -8,7 +8,6 @@ import java.util.function.LongConsumer;
  * be sent without another check. The default methods treat nothing as verified, which is always
  * safe.
  */
-@Internal
 public interface FileCache {
   FileCache UNKNOWN = new FileCache() {};
 

@@ -41,7 +41,6 @@ public final class MemoryFile implements VolumeFile {
    *
    * @param isReused whether they may then be overwritten
    */
-  @Internal
   public static MemoryFile ofCached(
       Path path, ByteBuffer bytes, boolean isReused, Consumer<MemoryFile> onClosed) {
     return new MemoryFile(
@@ -69,13 +68,11 @@ public final class MemoryFile implements VolumeFile {
   }
 
   /** Whether it is one buffer of the remote cache. */
-  @Internal
   public boolean isCached() {
     return source != Source.LOCAL;
   }
 
   /** A range of cached bytes that may be read after the close, and keeps at most twice its size. */
-  @Internal
   public ByteBuffer detach(long position, int sizeBytes) {
     ByteBuffer part = range(position, sizeBytes)[0];
     if (source == Source.CACHED && sizeBytes >= size() / 2) {
@@ -89,12 +86,10 @@ public final class MemoryFile implements VolumeFile {
   }
 
   /** Tells the lender that the bytes are not sent this time, and will be asked for again. */
-  @Internal
   public void passOver() {
     isPassedOver = true;
   }
 
-  @Internal
   public boolean isPassedOver() {
     return isPassedOver;
   }

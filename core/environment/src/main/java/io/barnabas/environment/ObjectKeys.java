@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
  * characters, so that it can be a file name. Names that start with a tilde are reserved for the
  * store.
  */
-@Internal
 public final class ObjectKeys {
   private static final Pattern NAME = Pattern.compile("(?!~|\\.\\.?$)[!-~&&[^\\\\]]{1,255}");
 

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * failed write or deletion may still take effect, even later. Callers limit their own concurrency
  * and do their own retries.
  */
-@Internal
 public interface ObjectStore extends AutoCloseable {
   /** The maximum number of entries in one listing. */
   int MAX_LISTED = 1000;

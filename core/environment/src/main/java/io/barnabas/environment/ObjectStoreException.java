@@ -5,7 +5,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** A failed request to an {@link ObjectStore}. The message is for operators, and has no secret. */
-@Internal
 public final class ObjectStoreException extends RuntimeException {
   /** The reason why a request failed. */
   public enum Reason {

@@ -18,13 +18,11 @@ public interface OutboundConnection {
   void close();
 
   /** A counter that grows whenever bytes arrive, also those of a frame that is not yet whole. */
-  @Internal
   default long reads() {
     return 0;
   }
 
   /** Whether the TCP handshake is over. A TLS handshake or a login may still be under way. */
-  @Internal
   default boolean isEstablished() {
     return false;
   }

@@ -11,7 +11,6 @@ import org.slf4j.LoggerFactory;
  * Reserves disk space against other processes, and releases it in steps when the disk is full. Log
  * recovery needs that space, and so does the metadata change that frees the disk. All calls block.
  */
-@Internal
 public record ReserveFile(Path directory) {
   private static final Logger LOG = LoggerFactory.getLogger(ReserveFile.class);
   private static final int BASE_BYTES = 4 << 20;

@@ -104,19 +104,16 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
    * The largest single item that a shard may hold in a share. The limit stops shrinking after a few
    * shards, so that a large machine does not reject a record that a small machine accepts.
    */
-  @Internal
   public long largestItem(Share share) {
     return Math.max(1, of(share) / Math.min(shards, LARGEST_ITEMS_IN_SHARE));
   }
 
   /** The longest frame in direct memory. One such frame at a time may exceed its share. */
-  @Internal
   public long largestDirectFrame() {
     return Math.max(directBytes / 8, (directBytes - (32 << 20)) / 4);
   }
 
   /** The longest frame on the heap: an idle broker has room for it and for a copy. */
-  @Internal
   public long largestHeapFrame() {
     return (heapBytes - (32 << 20)) / 2;
   }

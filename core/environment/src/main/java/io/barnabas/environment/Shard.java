@@ -29,7 +29,6 @@ public interface Shard extends Executor {
    * Runs the task on this shard once the work that is ready on all shards has run, or after about a
    * millisecond. It gathers what one request or commit causes on several shards. Any thread.
    */
-  @Internal
   default void executeWhenQuiet(Runnable task) {
     execute(task);
   }
@@ -38,7 +37,6 @@ public interface Shard extends Executor {
    * As {@link #execute}, but the task may wait until the caller calls {@link #wake}. Tasks that are
    * posted to several shards before that cost one wake-up together. Any thread.
    */
-  @Internal
   default void post(Runnable task) {
     execute(task);
   }
@@ -46,19 +44,16 @@ public interface Shard extends Executor {
   /**
    * As {@link #execute}, but the task may wait until other work makes the shard run. Any thread.
    */
-  @Internal
   default void executeLazily(Runnable task) {
     execute(task);
   }
 
   /** As {@link #executeWhenQuiet}, for a thread-safe action, which needs no turn of this shard. */
-  @Internal
   default void signalWhenQuiet(Runnable action) {
     executeWhenQuiet(action);
   }
 
   /** Has the posted tasks run. Any thread. */
-  @Internal
   default void wake() {}
 
   Clock clock();
@@ -79,19 +74,16 @@ public interface Shard extends Executor {
    * Allocates heap for stored batches of any size, and keeps room for one copy until the release.
    * Returns null if the heap is too full; the caller then tries again later. Any thread.
    */
-  @Internal
   default @Nullable LentFrame tryAllocate(int bytes) {
     return LentFrame.owned(ByteBuffer.allocate(bytes));
   }
 
   /** The heap for state of the whole process; by default each caller has its own. Any thread. */
-  @Internal
   default StateMemory stateMemory() {
     return new StateMemory(budget());
   }
 
   /** Knows this shard's background tasks; by default nobody keeps it. Any thread. */
-  @Internal
   default Supervisor supervisor() {
     return new Supervisor(clock());
   }

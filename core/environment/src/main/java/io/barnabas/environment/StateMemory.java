@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * of the memory that the other kinds leave free. The largest kind therefore reaches its limit
  * first, while the others still have room to grow. Thread-safe.
  */
-@Internal
 public final class StateMemory {
   /** A kind's limit, as a percentage of the memory that the other kinds leave free. */
   public static final int LIMIT_PERCENT = 90;

@@ -24,7 +24,6 @@ public interface Transport {
       Shard shard, InetSocketAddress address, OutboundConnection.AnswerHandler handler);
 
   /** Looks a host up in the background, so that it can be connected to later even without DNS. */
-  @Internal
   default void lookUpAhead(InetSocketAddress address) {}
 
   /** An open listener. */

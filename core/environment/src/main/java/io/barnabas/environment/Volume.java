@@ -28,7 +28,6 @@ public interface Volume {
   List<Entry> list(Path folder) throws IOException;
 
   /** The entries whose names end with a suffix. Spares a look at each of the others. */
-  @Internal
   default List<Entry> list(Path folder, String suffix) throws IOException {
     return list(folder).stream().filter(entry -> entry.name().endsWith(suffix)).toList();
   }
@@ -71,7 +70,6 @@ public interface Volume {
   long totalBytes(Path path) throws IOException;
 
   /** The deepest mount point above a path, which need not exist; empty if the system tells none. */
-  @Internal
   default Optional<Mount> mountOf(Path path) {
     return Optional.empty();
   }
@@ -85,13 +83,11 @@ public interface Volume {
   default void yieldToCommits() {}
 
   /** Does work, and reports its device traffic to a meter. */
-  @Internal
   default <T> T metered(DiskMeter meter, DiskWork<T> work) throws IOException {
     return work.run(this);
   }
 
   /** The meter of the calling work. */
-  @Internal
   default DiskMeter meter() {
     return DiskMeter.NONE;
   }
@@ -145,7 +141,6 @@ public interface Volume {
    * Runs the parts in any order, or at the same time. When it returns or throws, none of them runs
    * any more.
    */
-  @Internal
   default void runAll(List<? extends DiskWork<?>> parts) throws IOException {
     for (DiskWork<?> part : parts) {
       part.run(this);
@@ -160,7 +155,6 @@ public interface Volume {
    *
    * @param isMounted false for one that only {@code /etc/fstab} names
    */
-  @Internal
   record Mount(Path point, boolean isMounted) {}
 
   /** How to open a file. */

@@ -66,13 +66,11 @@ public interface VolumeFile extends Closeable {
   void write(long position, ByteBuffer... sources) throws IOException;
 
   /** As {@link #write}, for bytes that readers need not verify while the page cache holds them. */
-  @Internal
   default void writeVerified(long position, ByteBuffer... sources) throws IOException {
     write(position, sources);
   }
 
   /** The first call should follow the opening closely: it identifies the file by its name. */
-  @Internal
   default FileCache cache() {
     return FileCache.UNKNOWN;
   }
@@ -82,13 +80,11 @@ public interface VolumeFile extends Closeable {
    *
    * @throws IOException if none can be had at once
    */
-  @Internal
   default Closeable pin() throws IOException {
     return () -> {};
   }
 
   /** Takes disk space for a range without writing it; false where that has to be written. */
-  @Internal
   default boolean allocate(long position, long sizeBytes) {
     return false;
   }
@@ -100,7 +96,6 @@ public interface VolumeFile extends Closeable {
    * False once its descriptor was closed for another file's sake. Linux may forget a failed
    * write-back of a file that nobody has open, and {@link #sync} then succeeds.
    */
-  @Internal
   default boolean hasStayedOpen() {
     return true;
   }
@@ -112,7 +107,6 @@ public interface VolumeFile extends Closeable {
    * Cuts and syncs. A failed sync may drop the cut for good, while the file still shows it. So a
    * zero byte is left behind the cut then, which gives the next attempt something to cut.
    */
-  @Internal
   default void truncateDurably(long sizeBytes) throws IOException {
     boolean cuts = size() > sizeBytes;
     truncate(sizeBytes);

@@ -2,7 +2,6 @@ package io.barnabas.log;
 
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.FileSlice;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.read.ReadResult;
@@ -13,7 +12,6 @@ import java.util.concurrent.CompletionStage;
  * Lets the copying of a whole log give way to producers on the same disk. Confined to the log's
  * shard.
  */
-@Internal
 public record BackgroundCopy(PartitionLog log) {
   /** Sets whether large appends are a rebuild's, which wait for a turn unless it is urgent. */
   public void rebuild(boolean isRebuilding, boolean isUrgent) {

@@ -3,7 +3,6 @@ package io.barnabas.log;
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.FileSlice;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Volume;
@@ -22,7 +21,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** The operations that tiered storage needs on the local log. Confined to the log's shard. */
-@Internal
 public record LocalTier(PartitionLog log) {
   /** The file in a partition's folder that describes the log below the local log start offset. */
   public static final String CHECKPOINT_FILE = "remote-log-checkpoint";

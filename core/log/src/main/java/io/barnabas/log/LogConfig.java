@@ -1,6 +1,5 @@
 package io.barnabas.log;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.segment.Segments;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.TimestampType;
@@ -110,13 +109,11 @@ public record LogConfig(
     private static final long BY_SUMMARY = Long.MIN_VALUE;
 
     /** The same for a schedule topic, to which the lags do not apply. */
-    @Internal
     public Compaction forSchedule() {
       return new Compaction(deleteRetentionMs, BY_SUMMARY, Long.MAX_VALUE, minDirtyRatio);
     }
 
     /** Whether a schedule topic's summaries decide what stays, instead of the keys. */
-    @Internal
     public boolean bySummary() {
       return minLagMs == BY_SUMMARY;
     }

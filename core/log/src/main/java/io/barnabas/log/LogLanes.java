@@ -2,7 +2,6 @@ package io.barnabas.log;
 
 import io.barnabas.environment.Disk;
 import io.barnabas.environment.DiskUse;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 
@@ -12,7 +11,6 @@ public record LogLanes(Lane write, Lane read, Lane flush) {
    * All logs of a shard and directory write on one lane, so that a turn in which many of them were
    * appended to wakes one disk thread, and not one for each.
    */
-  @Internal
   public static LogLanes of(Shard shard, LogIdentity identity) {
     Disk disk = shard.disk().of(identity.directory());
     int key = 2 * identity.topicPartition().hashCode();

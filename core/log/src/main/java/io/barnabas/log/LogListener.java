@@ -1,6 +1,5 @@
 package io.barnabas.log;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.integrity.Corruption;
 
 /** Hears what happens to a log. All calls come on the log's shard. */
@@ -21,7 +20,6 @@ public interface LogListener {
   default void onCorruption(PartitionLog log, String finding) {}
 
   /** The log calls this one, which tells where the corruption is. */
-  @Internal
   default void onCorruption(PartitionLog log, Corruption found) {
     onCorruption(log, found.text());
   }
@@ -35,7 +33,6 @@ public interface LogListener {
   }
 
   /** Whether another replica may yet supply what is corrupt here, so that readers should retry. */
-  @Internal
   default boolean awaitsRepair() {
     return isReplaceable();
   }

@@ -1,6 +1,5 @@
 package io.barnabas.log;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.integrity.LogIntegrity;
 import io.barnabas.log.producer.ProducerStates;
@@ -55,12 +54,10 @@ public final class LogState {
   }
 
   /** Whether no producer waits for the log's appends, so that they give way to other logs'. */
-  @Internal
   public boolean isRebuilding() {
     return isRebuilding;
   }
 
-  @Internal
   public boolean isRebuildUrgent() {
     return isRebuildUrgent;
   }
@@ -91,7 +88,6 @@ public final class LogState {
   }
 
   /** Only records below it may replace earlier ones. */
-  @Internal
   public long cleanableEnd() {
     return Math.min(lastStableOffset(), cleaningLimit);
   }
@@ -101,7 +97,6 @@ public final class LogState {
   }
 
   /** How long the files of a deleted segment stay. */
-  @Internal
   public long deleteDelayMs() {
     return skipsDeleteDelay ? 0 : config().fileDeleteDelayMs();
   }

@@ -1,6 +1,5 @@
 package io.barnabas.log;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.integrity.Corruption;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,13 +14,11 @@ public final class MalformedFileException extends IOException implements Corrupt
     this(Corruption.of(file, file + ": " + problem));
   }
 
-  @Internal
   public MalformedFileException(Corruption corruption) {
     super(corruption.text());
     this.corruption = corruption;
   }
 
-  @Internal
   @Override
   public Corruption corruption() {
     return corruption;

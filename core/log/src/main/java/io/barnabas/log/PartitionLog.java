@@ -1,6 +1,5 @@
 package io.barnabas.log;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -293,7 +292,6 @@ public final class PartitionLog {
   }
 
   /** Appends a client's batches if a rule lets them pass. What the rule throws may be thrown. */
-  @Internal
   public CompletionStage<AppendResult> appendChecked(
       ByteBuffer batches, int epoch, @Nullable Verification verified, @Nullable BatchRule rule) {
     return appending(it -> it.appendOfClient(batches.slice(), epoch, verified, rule));
@@ -352,7 +350,6 @@ public final class PartitionLog {
     return read(offset, maxBytes, upperBoundOffset, atLeastOneBatch).thenCompose(this::bytesOf);
   }
 
-  @Internal
   public CompletionStage<ByteBuffer> bytesOf(ReadResult read) {
     return life.parts().reader().bytes(read);
   }
@@ -434,7 +431,6 @@ public final class PartitionLog {
     return life.planCleaning(lane);
   }
 
-  @io.barnabas.environment.Internal
   public boolean isUncleanable() {
     return life.isUncleanable();
   }
@@ -488,7 +484,6 @@ public final class PartitionLog {
    * Only then can the folder be opened again in this run: its newest records may be only in memory
    * and in the journal, which is read only at a start.
    */
-  @Internal
   public CompletionStage<Void> closeWhole() {
     return life.unavailable() instanceof LogException.StorageFailure
         ? reopen().thenCompose(_ -> closeWhole())

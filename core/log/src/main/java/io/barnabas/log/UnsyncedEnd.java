@@ -1,7 +1,6 @@
 package io.barnabas.log;
 
 import io.barnabas.environment.FileSlice;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Outbound;
 import io.barnabas.log.read.ReadResult;
 import io.barnabas.log.segment.RecentBatches;
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * The batches at the end of a log that are in memory but not yet synced. A failed write or a crash
  * loses them. Confined to the log's shard.
  */
-@Internal
 public record UnsyncedEnd(PartitionLog log) {
   /** Passes the size of each write to the active segment to the watcher, when the write starts. */
   public void watch(IntConsumer watcher) {

@@ -1,6 +1,5 @@
 package io.barnabas.protocol;
 
-import io.barnabas.environment.Internal;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -10,7 +9,6 @@ import java.util.Deque;
  * counted repetitions out, so that thirty characters can ask for gigabytes. An estimate from above;
  * of an expression that does not compile it means nothing.
  */
-@Internal
 public final class ExpressionSize {
   /** Deeper nesting is not looked into. */
   public static final int MAX_DEPTH = 200;

@@ -1,6 +1,5 @@
 package io.barnabas.protocol;
 
-import io.barnabas.environment.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +29,6 @@ public class RefusedException extends RuntimeException {
   }
 
   /** Refuses with INVALID_REQUEST. */
-  @Internal
   public static RefusedException invalidRequest(String message) {
     return new RefusedException(ErrorCode.INVALID_REQUEST, message);
   }

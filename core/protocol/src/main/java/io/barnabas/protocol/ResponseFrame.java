@@ -1,6 +1,5 @@
 package io.barnabas.protocol;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Outbound;
 import io.barnabas.protocol.message.ResponseHeader;
 import io.barnabas.protocol.primitive.MessageWriter;
@@ -26,7 +25,6 @@ public final class ResponseFrame {
   }
 
   /** Encodes with a writer that is still empty. */
-  @Internal
   public static Outbound encode(
       int correlationId, ApiKey apiKey, short version, Message body, MessageWriter out) {
     new ResponseHeader()

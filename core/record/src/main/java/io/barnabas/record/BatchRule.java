@@ -1,6 +1,5 @@
 package io.barnabas.record;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.nio.ByteBuffer;
@@ -10,7 +9,6 @@ import java.util.concurrent.CompletionStage;
  * A further check of one produced batch, such as schema validation. It sees the records during the
  * log's own validation, so the batch is decompressed only once. Called on the partition's shard.
  */
-@Internal
 public interface BatchRule {
   /** Starts an attempt to append. A batch that had to wait is checked again. */
   void begin();

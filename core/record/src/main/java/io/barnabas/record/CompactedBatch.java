@@ -2,7 +2,6 @@ package io.barnabas.record;
 
 import static io.barnabas.record.InvalidBatchException.require;
 
-import io.barnabas.environment.Internal;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.List;
@@ -46,7 +45,6 @@ public final class CompactedBatch {
   }
 
   /** With another last offset, which must not be below that of a kept record. */
-  @Internal
   public static ByteBuffer keeping(
       RecordBatch batch,
       RecordScanner records,

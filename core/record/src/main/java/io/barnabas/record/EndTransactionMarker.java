@@ -1,6 +1,5 @@
 package io.barnabas.record;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.record.InvalidBatchException.Reason;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +58,6 @@ public record EndTransactionMarker(boolean committed, int coordinatorEpoch) {
   }
 
   /** Of {@link RecordBatch#RESET_PRODUCER_ID}, where records may be missing before it. */
-  @Internal
   public static EndTransactionMarker ofFailover() {
     return new EndTransactionMarker(false, 1);
   }

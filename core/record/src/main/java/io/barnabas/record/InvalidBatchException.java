@@ -1,6 +1,5 @@
 package io.barnabas.record;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.List;
@@ -43,7 +42,6 @@ public final class InvalidBatchException extends RefusedException {
   private Defect defect = Defect.OTHER;
   private transient List<RecordError> recordErrors = List.of();
 
-  @Internal
   public InvalidBatchException(Reason reason, List<RecordError> recordErrors) {
     this(reason, recordErrors.getFirst().message());
     this.recordErrors = List.copyOf(recordErrors);

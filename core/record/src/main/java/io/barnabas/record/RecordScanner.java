@@ -2,7 +2,6 @@ package io.barnabas.record;
 
 import static io.barnabas.record.RecordInput.require;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.primitive.Varint;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -62,19 +61,16 @@ public abstract class RecordScanner implements AutoCloseable {
   }
 
   /** The first eight bytes of the key or value, big-endian and padded with zeros. */
-  @Internal
   public final long head(boolean ofKey) {
     return ofKey ? in.head(keyStart, keyBytes) : in.head(valueStart, valueBytes);
   }
 
   /** The beginning of a key or value that is not null. Valid until {@link #next}. */
-  @Internal
   public final ByteBuffer prefix(boolean ofKey, int maxBytes) {
     return in.slice(
         ofKey ? keyStart : valueStart, Math.min(ofKey ? keyBytes : valueBytes, maxBytes));
   }
 
-  @Internal
   public final boolean hasHeaders() {
     return headersBytes() > 1;
   }
@@ -83,19 +79,16 @@ public abstract class RecordScanner implements AutoCloseable {
    * Finds the last value of each header; null where it is absent or null. The values are valid
    * until {@link #next}.
    */
-  @Internal
   public void lastHeaders(byte[][] names, @Nullable ByteBuffer[] values) {
     Arrays.fill(values, null);
   }
 
   /** The whole key in a new array. */
-  @Internal
   public final @Nullable ByteBuffer keyCopy() {
     return copyOf(keyStart, keyBytes);
   }
 
   /** The whole value in a new array. */
-  @Internal
   public final @Nullable ByteBuffer valueCopy() {
     return copyOf(valueStart, valueBytes);
   }

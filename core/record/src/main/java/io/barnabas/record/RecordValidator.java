@@ -2,7 +2,6 @@ package io.barnabas.record;
 
 import static io.barnabas.record.InvalidBatchException.require;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.record.InvalidBatchException.Defect;
 import io.barnabas.record.InvalidBatchException.Reason;
 import java.nio.ByteBuffer;
@@ -39,7 +38,6 @@ public final class RecordValidator {
   }
 
   /** Validates the records, and also passes each record to the rule. */
-  @Internal
   public static RecordValidator validate(
       RecordBatch batch, RecordLimits limits, @Nullable BatchRule rule) {
     batch.requireV2();

@@ -1,6 +1,5 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.PartitionLog;
 
 /**
@@ -8,7 +7,6 @@ import io.barnabas.log.PartitionLog;
  * replica becomes a mirror's leader, these times show whether earlier leaders had outages. Record
  * timestamps cannot show that, because producers set them.
  */
-@Internal
 public final class BatchArrivalTimes {
   /** Kafka's default of message.timestamp.after.max.ms. */
   private static final long MAX_SKEW_MS = 3_600_000;

@@ -1,6 +1,5 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.protocol.channel.ChannelSettings;
@@ -31,13 +30,11 @@ public interface Brokers {
   @Nullable String rackOf(int brokerId);
 
   /** Null where connections are not checked. */
-  @Internal
   default @Nullable NodeIdentity identityOf(int brokerId) {
     return null;
   }
 
   /** A channel that reaches this broker of this cluster, or nobody. */
-  @Internal
   default RequestChannel channelTo(
       int brokerId, InetSocketAddress address, Shard shard, Transport transport) {
     ChannelSettings settings = ChannelSettings.of("broker-" + self());
@@ -45,11 +42,9 @@ public interface Brokers {
   }
 
   /** A leader has stopped responding to this broker's fetches, or responds again. */
-  @Internal
   default void onLeaderReachable(int brokerId, boolean isReachable) {}
 
   /** A name is looked up when a connection is made. */
-  @Internal
   static InetSocketAddress address(String host, int port) {
     InetAddress literal = literal(host);
     return literal == null

@@ -1,10 +1,8 @@
 package io.barnabas.replication;
 
 import io.barnabas.environment.Connection;
-import io.barnabas.environment.Internal;
 
 /** Identifies one fetch request, and the connection that it came on. */
-@Internal
 public final class FetchOrigin {
   private final Connection connection;
 

@@ -1,6 +1,5 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.LogConfig;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.record.RecordBatch;
@@ -13,7 +12,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Appends fetched batches, for followers and mirrors. */
-@Internal
 public final class FetchedBatches {
   /** Half of the offset range that a segment's index can address, leaving the rest for a gap. */
   public static final int MAX_SPAN = 1 << 30;

@@ -1,6 +1,5 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.primitive.Uuid;
@@ -26,25 +25,21 @@ public interface InSyncChanges {
   }
 
   /** Whether another broker was down when last probed. For times without a controller. */
-  @Internal
   default boolean seemsDown(int broker) {
     return false;
   }
 
   /** Whether a probe that begins after this call finds it down. Completes on the asker's shard. */
-  @Internal
   default CompletionStage<Boolean> isDown(Shard asker, int broker) {
     return CompletableFuture.completedStage(false);
   }
 
   /** Whether another broker has responded to a probe since the last contact with the controller. */
-  @Internal
   default boolean hasResponded(int broker) {
     return false;
   }
 
   /** Whether a write or a sync counts as slow. */
-  @Internal
   static boolean isSlow(long tookMs) {
     return tookMs >= LateWrites.SLOW_MS;
   }
@@ -53,23 +48,19 @@ public interface InSyncChanges {
    * A replica's write has taken {@link LateWrites#NOTABLE_MS} or more, and may still be under way.
    * If its disk is the cause, the replica may have to leave the set.
    */
-  @Internal
   default void onSlowWrite(Path directory, long tookMs) {}
 
   /** Null if nobody could take over from a stalled disk. */
-  @Internal
   default @Nullable LateWrites lateWritesOn(Shard shard) {
     return null;
   }
 
   /** Whether any write of this broker was slow in the last few seconds. */
-  @Internal
   default boolean hasSlowWrites() {
     return false;
   }
 
   /** The leader has refused a request because another broker probably leads by now. */
-  @Internal
   default void onPresumedDeposed(TopicPartition partition, int leaderEpoch) {}
 
   /**

@@ -1,7 +1,6 @@
 package io.barnabas.replication;
 
 import io.barnabas.environment.DeadlineTimer;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.List;
  * Notices a shard's slow writes while they are still under way, with one timer for all replicas.
  * Confined to one shard.
  */
-@Internal
 public final class LateWrites {
   /** A faster write or sync holds no producer back, whatever other disks take. */
   public static final long NOTABLE_MS = 5;

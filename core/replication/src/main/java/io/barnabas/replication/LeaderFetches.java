@@ -1,6 +1,5 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.replication.fetch.FetchPartition;
 import java.io.IOException;
@@ -16,13 +15,11 @@ public interface LeaderFetches {
   void end(PartitionFollower follower);
 
   /** {@link PartitionFollower#next} may have changed, and not through a response. */
-  @Internal
   default void onChange(PartitionFollower follower) {}
 
   /**
    * One fetch from any broker, outside the sessions. Its bytes are valid until their use is done.
    */
-  @Internal
   default <T> CompletionStage<T> read(
       int broker,
       Reader reader,
@@ -31,7 +28,6 @@ public interface LeaderFetches {
     return CompletableFuture.failedStage(new IOException("no other broker can be reached"));
   }
 
-  @Internal
   default Mirrors mirrors() {
     return Mirrors.NONE;
   }

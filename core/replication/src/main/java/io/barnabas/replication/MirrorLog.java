@@ -1,6 +1,5 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.AppendResult;
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * The leader's log of a mirror partition, which only the mirror link may write to. Confined to the
  * partition's shard.
  */
-@Internal
 public final class MirrorLog {
   /** Limits how far followers can fall behind, so that they stay in the ISR during a long copy. */
   private static final long MAX_UNCOMMITTED_BYTES = 16 << 20;

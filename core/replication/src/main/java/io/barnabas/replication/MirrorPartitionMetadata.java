@@ -1,6 +1,5 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.mirror.MirrorProgress.Gaps;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.primitive.Uuid;
@@ -18,7 +17,6 @@ import io.barnabas.protocol.primitive.Uuid;
  * @param cutEpoch -1 if no truncation is required
  * @param gaps the gaps that leaders have reported, as stored in the metadata
  */
-@Internal
 public record MirrorPartitionMetadata(
     String link,
     MirrorState state,

@@ -1,11 +1,9 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.LogIdentity;
 import org.jspecify.annotations.Nullable;
 
 /** Fetches mirror partitions from other clusters. Confined to one shard. */
-@Internal
 public interface Mirrors {
   Mirrors NONE = _ -> null;
 

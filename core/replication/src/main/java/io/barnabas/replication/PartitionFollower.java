@@ -2,7 +2,6 @@ package io.barnabas.replication;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Defects;
@@ -79,7 +78,6 @@ public final class PartitionFollower implements Role {
   }
 
   /** The log with what is in remote storage. */
-  @Internal
   public WholeLog whole() {
     return replica.whole();
   }
@@ -90,12 +88,10 @@ public final class PartitionFollower implements Role {
   }
 
   /** Whether it is out of sync and far behind. No producer waits for it then. */
-  @Internal
   public boolean isRebuilding() {
     return catchUp.isFarBehind() && !isInSync();
   }
 
-  @Internal
   public boolean isTruncating() {
     return replica.isBeingCut();
   }
@@ -169,13 +165,11 @@ public final class PartitionFollower implements Role {
   }
 
   /** The high watermark to tell the leader, until that has confirmed this log; -1 afterwards. */
-  @Internal
   public long unconfirmedHighWatermark() {
     return isConfirmed ? -1 : log().highWatermark();
   }
 
   /** Replicas in sync are never held back: producers wait for them. */
-  @Internal
   public CopyLimit limit() {
     if (isThrottled()) {
       return world.copyLimits().getting();
@@ -388,7 +382,6 @@ public final class PartitionFollower implements Role {
    * The leader's disk has nothing that would continue this log. Other partitions do not wait for
    * the bucket.
    */
-  @Internal
   public void beginFromRemote(long leadersLocalStart) {
     if (!isExpected()
         || leadersLocalStart <= log().logEndOffset()
@@ -451,7 +444,6 @@ public final class PartitionFollower implements Role {
     return tickets.add(ticket, mark, () -> log().highWatermark(), consumers, world.shard());
   }
 
-  @Internal
   @Override
   public Subscription.Advice subscribe(
       Subscription subscription, FetchPartition wanted, Reader reader) {
@@ -459,7 +451,6 @@ public final class PartitionFollower implements Role {
     return ended ? Subscription.Advice.RESPOND : Subscription.Advice.WAIT;
   }
 
-  @Internal
   @Override
   public void signal() {
     onChange();

@@ -1,7 +1,6 @@
 package io.barnabas.replication;
 
 import io.barnabas.environment.Clock;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.AppendResult;
@@ -81,7 +80,6 @@ public final class PartitionLeader implements Role {
   }
 
   /** The log with what is in remote storage. */
-  @Internal
   public WholeLog whole() {
     return replica.whole();
   }
@@ -180,7 +178,6 @@ public final class PartitionLeader implements Role {
   }
 
   /** See {@link PartitionLog#appendChecked}. */
-  @Internal
   public CompletionStage<AppendResult> appendChecked(
       ByteBuffer batches,
       Acknowledgement acks,
@@ -237,7 +234,6 @@ public final class PartitionLeader implements Role {
    * Rejects all further appends, because the broker shuts down. Followers learn the final high
    * watermark, which a successor below {@code min.insync.replicas} could not advance.
    */
-  @Internal
   public void freeze() {
     isFrozen = true;
     feed.announceBounds();
@@ -293,7 +289,6 @@ public final class PartitionLeader implements Role {
   }
 
   /** Reads for a fetch request. That of a follower also shows that it still follows this leader. */
-  @Internal
   public CompletionStage<ReplicaRead> read(
       FetchPartition wanted, Reading reading, Reader reader, FetchOrigin origin) {
     if (reader.isFollower() && leaderEpoch.admits(wanted.currentLeaderEpoch())) {
@@ -306,32 +301,27 @@ public final class PartitionLeader implements Role {
    * Completes when it is proven that no other broker had taken over at the time of the call, so
    * that this log has all that was acknowledged by then. Fails with NOT_LEADER_OR_FOLLOWER.
    */
-  @Internal
   public CompletionStage<Void> confirmLeadership() {
     return ended ? deposed() : proof.await();
   }
 
   /** Whether nothing can be committed until another replica or a controller is back. */
-  @Internal
   public boolean lacksReplicas() {
     return inSync.isBelowMinimum() || inSync.strandedCount() > 0;
   }
 
   /** Whether the first segment is missing here, and another replica may yet bring it back. */
-  @Internal
   public boolean awaitsLostStart() {
     return replica.awaitsLostStart();
   }
 
   /** What is below it is gone for good. Above it, another replica may bring a lost segment back. */
-  @Internal
   public long deletedBelow() {
     return Math.min(
         whole().startOffset(), awaitsLostStart() ? whole().tieredEndOffset() : Long.MAX_VALUE);
   }
 
   /** Reads, or has the reader retry where the offset is in a lost segment that may come back. */
-  @Internal
   public <T> CompletionStage<T> unlessAwaited(long offset, Supplier<CompletionStage<T>> read) {
     return reads.unlessAwaited(offset, read);
   }
@@ -346,12 +336,10 @@ public final class PartitionLeader implements Role {
   }
 
   /** Arms a subscription for the next change of what consumers can read. */
-  @Internal
   public void watch(Subscription subscription) {
     consumers.arm(subscription);
   }
 
-  @Internal
   @Override
   public Advice subscribe(Subscription subscription, FetchPartition wanted, Reader reader) {
     if (ended) {
@@ -390,7 +378,6 @@ public final class PartitionLeader implements Role {
     inSync.onIdleUntil(subscription.idleFollower, activeNs);
   }
 
-  @Internal
   @Override
   public void signal() {
     consumers.signal();
@@ -424,20 +411,17 @@ public final class PartitionLeader implements Role {
   }
 
   /** The controller has ended this epoch; the metadata have yet to say so. */
-  @Internal
   public void onDeposed() {
     isolation.onDeposed();
     signal();
   }
 
   /** Up to where all followers in sync have the log on disk, written here or not; 0 without any. */
-  @Internal
   public long followersEndOffset() {
     return inSync.size() > 1 ? inSync.commonEnd(log().logEndOffset()) : 0;
   }
 
   /** Tells the waiting consumers if this leader is isolated. Else only a request finds that out. */
-  @Internal
   public void checkIsolation() {
     if (!consumers.isEmpty()) {
       isolation.isIsolated();

@@ -1,6 +1,5 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import java.util.ArrayDeque;
@@ -10,7 +9,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** An asynchronous semaphore that runs work in order of arrival. Confined to one shard. */
-@Internal
 public final class Permits {
   private final Shard shard;
   private final Queue<CompletableFuture<Void>> waiting = new ArrayDeque<>();

@@ -1,6 +1,5 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +25,11 @@ public record Reader(int brokerId, long brokerEpoch, @Nullable String rack) {
     return new Reader(-1, -1, rack);
   }
 
-  @Internal
   public boolean isRepair() {
     return brokerId == REPAIR.brokerId;
   }
 
   /** Whether it copies the log as it is stored, and is no consumer. */
-  @Internal
   public boolean isReplica() {
     return isFollower() || isRepair();
   }

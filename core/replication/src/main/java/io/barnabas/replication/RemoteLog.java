@@ -1,6 +1,5 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
@@ -14,7 +13,6 @@ import java.util.function.BooleanSupplier;
  * an interface, so that the type check on the fetch path is a single comparison. Confined to the
  * partition's shard.
  */
-@Internal
 public abstract class RemoteLog extends WholeLog {
   /** Passed instead of a leader epoch when the replica is a follower. */
   public static final int FOLLOWING = -1;

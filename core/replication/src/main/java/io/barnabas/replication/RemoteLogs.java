@@ -2,7 +2,6 @@ package io.barnabas.replication;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
@@ -14,7 +13,6 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** The remote storage operations that a shard's replicas need. Confined to that shard. */
-@Internal
 public interface RemoteLogs {
   /**
    * Completes with the {@link RemoteLog} of a log that was just opened. It needs no object store.

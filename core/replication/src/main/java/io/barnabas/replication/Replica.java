@@ -1,6 +1,5 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
@@ -64,7 +63,6 @@ public final class Replica {
     CompletionStage<Void> onCut();
 
     /** Completes when the directory's checkpoint has the current log start offset. */
-    @Internal
     default CompletionStage<Void> checkpointStart() {
       return Stages.done();
     }
@@ -94,7 +92,6 @@ public final class Replica {
     }
 
     /** Whether those who read below such a start are to wait for a replica that has the segment. */
-    @Internal
     default boolean awaitsLostStart() {
       return true;
     }
@@ -106,29 +103,24 @@ public final class Replica {
     default void onReplicated(int bytes) {}
 
     /** Completes when a leader may overwrite the bucket's copy of the log with its own. */
-    @Internal
     default CompletionStage<Void> beforeUpload() {
       return Stages.done();
     }
 
     /** The writable bytes of the log's disk, outside its reserve. */
-    @Internal
     default long roomBytes() {
       return Long.MAX_VALUE;
     }
 
     /** The log lacks its first segments, which a peer has. Other replicas may lack them too. */
-    @Internal
     default void onStartLeftToPeers(Corruption.MissingStart missing) {}
 
     /** Runs {@link Replica#prepend} while requests wait. False if the replica is busy or faulty. */
-    @Internal
     default CompletionStage<Boolean> prepend(long startOffset, FileChange addSegments) {
       return CompletableFuture.completedStage(false);
     }
 
     /** Null where the broker has no bucket. */
-    @Internal
     default @Nullable RemoteLogs remote() {
       return null;
     }
@@ -191,7 +183,6 @@ public final class Replica {
   }
 
   /** The log with what is in remote storage. */
-  @Internal
   public WholeLog whole() {
     return whole;
   }
@@ -213,7 +204,6 @@ public final class Replica {
   }
 
   /** Reads up to the written offset, whatever the role is. */
-  @Internal
   public CompletionStage<ReplicaRead> readStored(FetchPartition wanted) {
     WholeLog local = new WholeLog(log);
     // No log reaches this offset, so it asks only where this one starts.
@@ -237,7 +227,6 @@ public final class Replica {
    * Whether a failed write has taken back records that followers may have. Nothing more may be
    * appended in that epoch: followers tell records apart only by offset and epoch.
    */
-  @Internal
   public boolean lacksSent(int leaderEpoch) {
     return log.logEndOffset() < sentOffset(leaderEpoch);
   }
@@ -384,7 +373,6 @@ public final class Replica {
   }
 
   /** Whether nobody can read from the log now. */
-  @Internal
   public boolean isBeingCut() {
     return cutting != null;
   }
@@ -421,7 +409,6 @@ public final class Replica {
    * Closes the log, adds segments before its first one, and reopens it in the same role. The log
    * keeps its start offset if the segments can't be added.
    */
-  @Internal
   public CompletionStage<Void> prepend(long startOffset, FileChange addSegments) {
     PartitionLog old = log;
     CompletionStage<Void> added = old.closeWhole().thenCompose(_ -> change(addSegments));

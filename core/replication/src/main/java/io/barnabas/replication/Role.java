@@ -1,6 +1,5 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.replication.fetch.FetchPartition;
 import java.util.concurrent.CompletionStage;
 
@@ -25,11 +24,9 @@ public sealed interface Role permits PartitionLeader, PartitionFollower {
   CompletionStage<Long> whenReadable(WaitTicket ticket, long mark, Reader reader);
 
   /** Arms a subscription, in the same turn as the read that it belongs to. */
-  @Internal
   Subscription.Advice subscribe(Subscription subscription, FetchPartition wanted, Reader reader);
 
   /** Fires the subscriptions: a read may give another result now. */
-  @Internal
   void signal();
 
   /**

@@ -1,6 +1,5 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,7 +7,6 @@ import org.jspecify.annotations.Nullable;
  * subscription and the next change fires it, so a partition costs one message per read and nothing
  * while idle. Confined to the partition's shard.
  */
-@Internal
 public abstract class Subscription {
   static final int NO_BROKER = -1;
 

@@ -1,6 +1,5 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.PartitionLog;
@@ -15,7 +14,6 @@ import java.util.concurrent.CompletionStage;
  * PartitionLog#logStartOffset}. This base class serves a log that is entirely local. Confined to
  * the log's shard.
  */
-@Internal
 public class WholeLog {
   private final PartitionLog local;
   private Runnable startWatcher = () -> {};

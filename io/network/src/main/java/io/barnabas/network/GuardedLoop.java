@@ -1,6 +1,5 @@
 package io.barnabas.network;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Defects;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.SingleThreadIoEventLoop;
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * An event loop that reports its tasks' exceptions as defects, without allocating a wrapper per
  * task.
  */
-@Internal
 public final class GuardedLoop extends SingleThreadIoEventLoop {
   private final Runnable guard = this::runPolled;
   private @Nullable Runnable polled;

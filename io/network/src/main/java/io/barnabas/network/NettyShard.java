@@ -2,7 +2,6 @@ package io.barnabas.network;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Disk;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.OutboundConnection.LentFrame;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.ResourceBudget;
@@ -77,31 +76,26 @@ public final class NettyShard implements Shard {
     loop().execute(task);
   }
 
-  @Internal
   @Override
   public void executeWhenQuiet(Runnable task) {
     loop.executeWhenQuiet(task);
   }
 
-  @Internal
   @Override
   public void post(Runnable task) {
     loop.post(task);
   }
 
-  @Internal
   @Override
   public void wake() {
     loop.wake();
   }
 
-  @Internal
   @Override
   public void executeLazily(Runnable task) {
     loop.executeLazily(task);
   }
 
-  @Internal
   @Override
   public void signalWhenQuiet(Runnable action) {
     loop.signalWhenQuiet(action);
@@ -132,19 +126,16 @@ public final class NettyShard implements Shard {
     return heap.budget;
   }
 
-  @Internal
   @Override
   public @Nullable LentFrame tryAllocate(int bytes) {
     return heap.tryAllocate(bytes);
   }
 
-  @Internal
   @Override
   public StateMemory stateMemory() {
     return stateMemory;
   }
 
-  @Internal
   @Override
   public Supervisor supervisor() {
     return supervisor;

@@ -2,7 +2,6 @@ package io.barnabas.network;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Disk;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.StateMemory;
@@ -87,7 +86,6 @@ public final class NettyShards implements AutoCloseable {
   }
 
   /** The processor time that the shards have used so far. Any thread. */
-  @Internal
   public long cpuNs() {
     return threads.cpuNs();
   }

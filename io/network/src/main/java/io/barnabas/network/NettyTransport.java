@@ -2,7 +2,6 @@ package io.barnabas.network;
 
 import static io.barnabas.network.GuardedListener.whenDone;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
@@ -208,7 +207,6 @@ public final class NettyTransport implements TlsCapableTransport {
     return connection;
   }
 
-  @Internal
   @Override
   public void lookUpAhead(InetSocketAddress address) {
     Stages.watch(hosts.current(address.getHostString()));
@@ -246,7 +244,6 @@ public final class NettyTransport implements TlsCapableTransport {
   }
 
   /** The used fraction of the limit on connections. On the first shard. */
-  @Internal
   public double connectionUsage() {
     return admission.usage();
   }

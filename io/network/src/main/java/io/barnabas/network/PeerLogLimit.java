@@ -1,6 +1,5 @@
 package io.barnabas.network;
 
-import io.barnabas.environment.Internal;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.HashMap;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * Limits the log lines that peers can cause by connecting. Each host and each of its reasons has a
  * limit too, so that one client's retries do not hide another client's failure. Thread-safe.
  */
-@Internal
 public final class PeerLogLimit {
   private static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(1);
   private static final int PER_REASON = 3;

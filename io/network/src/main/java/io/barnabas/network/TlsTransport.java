@@ -1,6 +1,5 @@
 package io.barnabas.network;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
@@ -27,7 +26,6 @@ public record TlsTransport(NettyTransport transport, TlsContext context) impleme
     return transport.connect(shard, address, handler, new TlsLayer(transport, context));
   }
 
-  @Internal
   @Override
   public void lookUpAhead(InetSocketAddress address) {
     transport.lookUpAhead(address);

@@ -1,6 +1,5 @@
 package io.barnabas.simulator;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import java.util.Optional;
@@ -43,7 +42,6 @@ public final class Patience {
   }
 
   /** Lets exactly so much time pass. */
-  @Internal
   public void pass(long durationNs) {
     world.runFor(durationNs);
     watch.check();

@@ -10,7 +10,6 @@ import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.WebServer;
-import io.barnabas.environment.Internal;
 import io.barnabas.http.Site;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -68,7 +67,6 @@ public final class Console implements AutoCloseable {
     return start(config, site, probes, LoginConfig.DEFAULT);
   }
 
-  @Internal
   public static Console start(ConsoleConfig config, Site site, Probes probes, LoginConfig login)
       throws IOException {
     ObservedBroker broker = probes.broker();

@@ -9,7 +9,6 @@ import io.barnabas.console.metrics.PrometheusText;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
-import io.barnabas.environment.Internal;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -24,7 +23,6 @@ import java.util.function.Supplier;
  *     they are ready
  * @param hasOwnPort whether {@code metrics.port} is set
  */
-@Internal
 public record Probes(
     ObservedBroker broker, Supplier<Optional<String>> whyServicesNotReady, boolean hasOwnPort) {
   public Probes(ObservedBroker broker, Supplier<Optional<String>> whyServicesNotReady) {

@@ -1,6 +1,5 @@
 package io.barnabas.http;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.observability.guard.BrowserGuard;
@@ -97,7 +96,6 @@ public final class Site {
   }
 
   /** The public URL without a trailing slash; empty if it is not set. */
-  @Internal
   public String publicUrl() {
     return origin + prefix;
   }

@@ -2,7 +2,6 @@ package io.barnabas.registry;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.real.BlockingTask;
 import io.barnabas.registry.store.Deletions;
@@ -78,7 +77,6 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
   }
 
   /** Starts a registry inside a broker, where the schemas share memory with the broker's state. */
-  @Internal
   public static Registry start(
       Cluster cluster,
       StoreConfig config,
@@ -111,7 +109,6 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
   }
 
   /** The id of the Kafka cluster. */
-  @Internal
   public String clusterId() {
     try {
       return Objects.requireNonNullElse(cluster.view().clusterId(), "");
@@ -163,7 +160,6 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
     }
   }
 
-  @Internal
   @Override
   public void delete(String subject, OptionalInt version, boolean isPermanent) throws IOException {
     try {
@@ -180,7 +176,6 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
     }
   }
 
-  @Internal
   @Override
   public void setCompatibility(String subject, Optional<CompatibilityLevel> level)
       throws IOException {

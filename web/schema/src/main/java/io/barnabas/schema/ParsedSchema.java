@@ -1,12 +1,10 @@
 package io.barnabas.schema;
 
-import io.barnabas.environment.Internal;
 import java.util.List;
 
 /** A valid schema with its references resolved. Immutable. */
 public sealed interface ParsedSchema permits AvroSchema, ProtobufSchema, JsonSchema {
   /** The text as it was sent, or the canonical text if clients could not parse the original. */
-  @Internal
   String source();
 
   /** A form that is equal for texts that differ only in white space and comments. */
@@ -19,14 +17,12 @@ public sealed interface ParsedSchema permits AvroSchema, ProtobufSchema, JsonSch
    * Whether another registry might have stored this schema as {@code stored}. Never true for
    * Protobuf files whose message indexes differ.
    */
-  @Internal
   boolean mayBeStoredAs(ParsedSchema stored);
 
   /**
    * Whether another registry might have normalized this schema to {@code stored}. Never true for
    * Protobuf files whose message indexes differ.
    */
-  @Internal
   boolean mayBeNormalizedAs(ParsedSchema stored);
 
   /**

@@ -1,7 +1,6 @@
 package io.barnabas.schema;
 
 import com.google.protobuf.Descriptors.FileDescriptor;
-import io.barnabas.environment.Internal;
 import io.barnabas.schema.protobuf.ProtoFile;
 import io.barnabas.schema.protobuf.ProtobufComparison;
 import io.barnabas.schema.protobuf.ProtobufParser;
@@ -30,7 +29,6 @@ public final class ProtobufSchema implements ParsedSchema {
   }
 
   /** The parsed file, with details that the descriptor lacks. */
-  @Internal
   public ProtoFile file() {
     return file;
   }

@@ -1,14 +1,11 @@
 package io.barnabas.schema;
 
-import io.barnabas.environment.Internal;
-
 /**
  * A subject and its context, written {@code :.context:subject}. Each context has its own ids.
  *
  * @param context the context's name, with its leading dot
  * @param subject empty to refer to the context itself
  */
-@Internal
 public record QualifiedSubject(String context, String subject) {
   public static final String DEFAULT_CONTEXT = ".";
 

@@ -1,6 +1,5 @@
 package io.barnabas.schema;
 
-import io.barnabas.environment.Internal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -123,7 +122,6 @@ public interface SchemaCatalog {
    *
    * @param isPermanent whether to permanently delete an already soft-deleted version or subject
    */
-  @Internal
   default void delete(String subject, OptionalInt version, boolean isPermanent) throws IOException {
     throw new IOException("this schema registry is read-only");
   }
@@ -134,7 +132,6 @@ public interface SchemaCatalog {
    * @param subject empty for the default of all subjects
    * @param level empty to make a subject follow the default again
    */
-  @Internal
   default void setCompatibility(String subject, Optional<CompatibilityLevel> level)
       throws IOException {
     throw new IOException("this schema registry is read-only");

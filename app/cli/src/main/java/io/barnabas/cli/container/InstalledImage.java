@@ -2,7 +2,6 @@ package io.barnabas.cli.container;
 
 import io.barnabas.cli.secure.ContainerSecurity;
 import io.barnabas.client.ClientException;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.SecurityFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +12,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The container of our image in which {@code barnabas secure} runs. */
-@Internal
 public final class InstalledImage implements ContainerSecurity.Image {
   /** The settings that securing a file writes or replaces. */
   private static final Pattern OF_SECURITY =

@@ -12,7 +12,6 @@ import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.network.BrokerConnection;
 import io.barnabas.console.cluster.HealthReading;
 import io.barnabas.console.figures.ClusterHealth;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
@@ -41,7 +40,6 @@ import picocli.CommandLine.Parameters;
  * Commands that the Helm chart's pods use to wait for a condition. Each prints what it is waiting
  * for to standard error.
  */
-@Internal
 @Command(name = "pod", hidden = true, description = "For the Helm chart: the waits of its pods.")
 public final class PodCommand {
   private static final Duration LOOK = Duration.ofMillis(500);

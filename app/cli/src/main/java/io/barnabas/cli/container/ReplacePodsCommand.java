@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.barnabas.cli.Console;
-import io.barnabas.environment.Internal;
 import io.barnabas.network.tls.JdkTls;
 import io.barnabas.network.tls.TlsSettings;
 import java.io.IOException;
@@ -33,7 +32,6 @@ import picocli.CommandLine.Parameters;
  * replace no pod of a StatefulSet while any pod is unready, so neither an upgrade nor a rollback
  * can repair that pod.
  */
-@Internal
 @Command(
     name = "replace-pods",
     hidden = true,

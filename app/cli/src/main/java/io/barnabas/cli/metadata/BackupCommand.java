@@ -7,7 +7,6 @@ import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.network.BrokerAddress;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.backup.PointRequest;
 import io.barnabas.protocol.backup.PointResponse;
 import io.barnabas.protocol.message.WriteTxnMarkersResponse;
@@ -19,7 +18,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code barnabas backup}. */
-@Internal
 @Command(
     name = "backup",
     description = {

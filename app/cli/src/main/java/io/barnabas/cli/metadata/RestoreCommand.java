@@ -14,7 +14,6 @@ import io.barnabas.cli.storage.ServerConfigFile;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
@@ -61,7 +60,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code barnabas restore}. */
-@Internal
 @Command(
     name = "restore",
     sortOptions = false,

@@ -1,10 +1,8 @@
 package io.barnabas.cli.performance;
 
-import io.barnabas.environment.Internal;
 import java.util.Arrays;
 
 /** Counts acknowledged records by their latency, from its creation on. Not thread-safe. */
-@Internal
 public final class Latencies {
   /** Percentiles count a longer latency as this one. */
   private static final int MAX_COUNTED_MS = 3_600_000;

@@ -3,7 +3,6 @@ package io.barnabas.cli.quorum;
 import static io.barnabas.cli.OptionChecks.refuse;
 
 import io.barnabas.cli.Console;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;
@@ -13,7 +12,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The actions of kafka-features.sh and kafka-storage.sh that need no cluster. */
-@Internal
 public final class FeatureLookups {
   private static final String METADATA = KnownFeature.METADATA_VERSION.featureName();
 

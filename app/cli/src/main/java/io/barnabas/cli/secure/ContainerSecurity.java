@@ -3,7 +3,6 @@ package io.barnabas.cli.secure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.text.UserText;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -33,10 +32,8 @@ import org.jspecify.annotations.Nullable;
  * barnabas secure} changes no settings there. It puts a CA and a password on a volume, and the
  * entry point secures the settings of each container that mounts the volume.
  */
-@Internal
 public final class ContainerSecurity {
   /** The container in which {@code barnabas secure} runs. */
-  @Internal
   public interface Image {
     /**
      * Returns the security folder.

@@ -2,7 +2,6 @@ package io.barnabas.cli.secure;
 
 import io.barnabas.cli.Console;
 import io.barnabas.client.ClientException;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.text.ShellWord;
 import io.barnabas.environment.text.UserTextException;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -75,7 +74,6 @@ public final class SecureCommand implements Callable<Integer> {
   /**
    * @param image the container in which the command runs, if it is one of our image
    */
-  @Internal
   public SecureCommand(Console console, Optional<ContainerSecurity.Image> image) {
     this.console = console;
     this.image = image;

@@ -1,7 +1,6 @@
 package io.barnabas.cli.storage;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.real.DiskThreads;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.ThreadShard;
@@ -51,7 +50,6 @@ public final class LogDirectories {
   }
 
   /** Refuses a node without data whose data may be on an unmounted disk, or in a subfolder. */
-  @Internal
   public static void requireDisks(BrokerConfig config) {
     Optional<String> objection = survey(config).objectionToBeginning();
     if (objection.isPresent()) {
@@ -77,7 +75,6 @@ public final class LogDirectories {
     return all;
   }
 
-  @Internal
   public static boolean hasLostMetadataLog(BrokerConfig config) {
     try {
       return survey(config).hasLostMetadataLog(new NioVolume());
@@ -90,7 +87,6 @@ public final class LogDirectories {
    * An unused name for a metadata log. Kafka does not start beside a folder whose name it does not
    * know, but it leaves strays alone.
    */
-  @Internal
   public static Path strayMetadataLogIn(Path directory) {
     return directory.resolve(
         DirectorySurvey.METADATA_FOLDER
@@ -157,7 +153,6 @@ public final class LogDirectories {
   }
 
   /** Runs work on a shard of its own, and waits for it. */
-  @Internal
   public static <T> T run(Function<ThreadShard, CompletionStage<T>> work) {
     try (DiskThreads disks = new DiskThreads(new NioVolume(), 1);
         ThreadShard shard = new ThreadShard(0, disks)) {

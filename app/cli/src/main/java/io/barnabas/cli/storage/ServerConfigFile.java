@@ -1,7 +1,6 @@
 package io.barnabas.cli.storage;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ConfigFile;
 import io.barnabas.metadata.config.HostDefaults;
@@ -24,13 +23,11 @@ public final class ServerConfigFile {
   }
 
   /** Reads it with one more check. */
-  @Internal
   public static BrokerConfig read(Path file, Consumer<BrokerConfig> check) {
     return read(file, List.of(), check);
   }
 
   /** Reads it with overrides of the form NAME=VALUE. */
-  @Internal
   public static BrokerConfig read(Path file, List<String> overrides, Consumer<BrokerConfig> check) {
     Path home = Path.of(System.getProperty("barnabas.home", "."));
     HostDefaults defaults =

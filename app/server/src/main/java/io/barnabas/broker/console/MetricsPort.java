@@ -4,7 +4,6 @@ import io.barnabas.console.Console;
 import io.barnabas.console.Probes;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.WebServer;
-import io.barnabas.environment.Internal;
 import io.barnabas.http.HttpServer;
 import io.barnabas.http.Site;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -15,7 +14,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Serves {@code metrics.port}, with or without a console. */
-@Internal
 public final class MetricsPort implements AutoCloseable {
   private final WebServer server;
   private final Path logDir;

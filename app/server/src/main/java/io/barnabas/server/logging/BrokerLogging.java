@@ -1,6 +1,5 @@
 package io.barnabas.server.logging;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.LoggingConfig;
 import io.barnabas.observability.logging.DroppedLines;
 import io.barnabas.observability.logging.LogLevel;
@@ -80,7 +79,6 @@ public final class BrokerLogging
   }
 
   /** Prints a line that scripts read, and copies it to server.log. Log levels don't apply. */
-  @Internal
   public void print(LogLevel level, String message) {
     output.print(level, message);
   }
@@ -95,7 +93,6 @@ public final class BrokerLogging
     output.close();
   }
 
-  @Internal
   @Override
   public long droppedLines() {
     return output.droppedLines();

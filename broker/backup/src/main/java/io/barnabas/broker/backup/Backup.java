@@ -9,7 +9,6 @@ import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.coordinator.transaction.CommitHold;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
@@ -45,7 +44,6 @@ import org.slf4j.LoggerFactory;
  * enabled creates and expires restore points; it is safe if two brokers do so at once. Without
  * backup, the only work is to purge deleted topics. Confined to the home shard.
  */
-@Internal
 public final class Backup {
   /** Brokers that take part in restore points include this feature in their registration. */
   public static final FeatureRange FEATURE =

@@ -4,7 +4,6 @@ import static io.barnabas.environment.task.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BackupConfig;
@@ -27,7 +26,6 @@ import java.util.function.Predicate;
  *
  * @param notes receives output lines for the operator
  */
-@Internal
 public record BackupVerification(
     ShardStore store, BackupConfig config, Consumer<String> notes, Consumer<String> problems) {
   /**

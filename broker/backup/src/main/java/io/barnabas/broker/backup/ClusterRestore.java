@@ -2,7 +2,6 @@ package io.barnabas.broker.backup;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -32,7 +31,6 @@ import java.util.function.Predicate;
  * download the records later. Each step reuses the work of an earlier run with the same cluster id,
  * so every node gets the same result. Confined to one shard.
  */
-@Internal
 public final class ClusterRestore {
   private final ShardStore store;
   private final BrokerConfig config;

@@ -1,7 +1,6 @@
 package io.barnabas.broker.backup;
 
 import io.barnabas.broker.cluster.ImageWait;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
@@ -18,7 +17,6 @@ import java.util.concurrent.CompletionStage;
  * Verifies that this node's metadata is up to date and that its cluster owns the bucket. Confined
  * to the home shard.
  */
-@Internal
 public record CurrentImage(Shard home, ControllerLink controller, Bucket bucket, int nodeId) {
   private static final long TIMEOUT_MS = 30_000;
 

@@ -1,6 +1,5 @@
 package io.barnabas.broker.backup;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.BucketClaim;
@@ -21,7 +20,6 @@ import org.slf4j.LoggerFactory;
  * that is behind never increments its number. Racing brokers write the same number. Confined to the
  * home shard.
  */
-@Internal
 public final class OwnerSequence {
   private static final Logger LOG = LoggerFactory.getLogger(OwnerSequence.class);
   static final String FOLDER = "sequence/";

@@ -10,7 +10,6 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.request.Call;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
@@ -35,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  * broker that takes the periodic points, because concurrent cuts abort each other. All waiting
  * requests share that broker's next point. Confined to the home shard.
  */
-@Internal
 public final class PointRequests {
   /** Brokers poll, because a held response would delay the others on the connection. */
   private static final long POLL_MS = 50;

@@ -8,7 +8,6 @@ import io.barnabas.broker.feature.BrokerServices;
 import io.barnabas.coordinator.group.offset.Offsets;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.transaction.Participant;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
@@ -35,7 +34,6 @@ import org.slf4j.LoggerFactory;
  * Otherwise groups and share groups would skip the partition's next records, and a transaction
  * could commit although some of its records are lost. Confined to the home shard.
  */
-@Internal
 public final class RefillRewinds {
   private static final Logger LOG = LoggerFactory.getLogger(RefillRewinds.class);
 

@@ -1,7 +1,6 @@
 package io.barnabas.broker.backup;
 
 import io.barnabas.environment.DiskUse;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.backup.Fields;
@@ -33,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * @param metadata identifies the point's {@link MetadataCopies.Copy}, in the same generation
  * @param gaps tells the operator which partitions are missing or date from an earlier cut, and why
  */
-@Internal
 public record RestorePoint(
     Name name, Attempt metadata, Map<SavedLog.Key, SavedLog> logs, List<String> gaps) {
   public static final String FOLDER = "backup/points/";

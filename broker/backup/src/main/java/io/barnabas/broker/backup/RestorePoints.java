@@ -5,7 +5,6 @@ import static io.barnabas.environment.task.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.RefusedException;
@@ -22,7 +21,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The restore points of a bucket, oldest first. Confined to one shard. */
-@Internal
 public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
   /** Stores give times in whole seconds, and their clocks differ a little from the brokers'. */
   private static final long STORE_PRECISION_MS = 2_000;

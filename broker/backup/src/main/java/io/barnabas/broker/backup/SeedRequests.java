@@ -11,7 +11,6 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.partition.Partitions;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
@@ -41,7 +40,6 @@ import java.util.function.Supplier;
  * Carries a follower's request for a seed to the leader's {@link SeedSource}, and tells replicas
  * when their peers no longer need the bucket. Any shard may call.
  */
-@Internal
 public record SeedRequests(
     int self, Supplier<ClusterImage> image, Partitions partitions, OtherBrokers others) {
   public CompletionStage<ReplicaSeedResponse> ask(

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
 import io.barnabas.broker.cluster.InternalTopics;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -36,7 +35,6 @@ import java.util.stream.IntStream;
  * any topic under a new name. The brokers download the records later. Single-use, and confined to
  * one shard.
  */
-@Internal
 public final class TopicRestore {
   /**
    * The config in a {@link Deletion} that holds the time of the restore point at which the topic

@@ -1,5 +1,2 @@
 /** Coordinates mirror links: topics, offsets, ACLs, cutover and failback. */
-@Internal
 package io.barnabas.broker.mirror;
-
-import io.barnabas.environment.Internal;

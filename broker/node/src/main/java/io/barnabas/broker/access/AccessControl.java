@@ -1,7 +1,6 @@
 package io.barnabas.broker.access;
 
 import io.barnabas.console.figures.AuditEvent;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.acl.Acls;
 import io.barnabas.metadata.acl.Authorizer;
@@ -103,13 +102,11 @@ public final class AccessControl {
   }
 
   /** Adds a node's plugins, and the authorizer that decides in place of the ACLs. */
-  @Internal
   public AccessControl with(Plugins loaded, Optional<ExternalAuthorizer> deciding) {
     return new AccessControl(authorizer, image, trustsBrokers, audit, loaded, deciding, groups);
   }
 
   /** The same for one connection, whose groups may change when it re-authenticates. */
-  @Internal
   public AccessControl withGroups(Supplier<UserGroups> current) {
     return new AccessControl(authorizer, image, trustsBrokers, audit, plugins, external, current);
   }
@@ -118,12 +115,10 @@ public final class AccessControl {
     return groups.get().restrict(who.principal(), image.get().acls());
   }
 
-  @Internal
   public Plugins plugins() {
     return plugins;
   }
 
-  @Internal
   public Optional<ExternalAuthorizer> external() {
     return external;
   }
@@ -156,7 +151,6 @@ public final class AccessControl {
   }
 
   /** The rights of one request, which keep a plugin's verdicts about it. */
-  @Internal
   public Rights of(Asker asker, Shard shard) {
     return new Rights(
         this,

@@ -28,7 +28,6 @@ import static io.barnabas.metadata.acl.ResourceType.USER;
 import io.barnabas.console.figures.SyncTimes;
 import io.barnabas.console.figures.TaskStatus;
 import io.barnabas.console.metrics.MetricsText;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.controller.RestoredTopic;
@@ -77,7 +76,6 @@ import org.jspecify.annotations.Nullable;
  * <p>A handler passes only a resource type, which selects the entry's first operation on that type.
  * Any other operation that a handler checks is a constant in this class.
  */
-@Internal
 public final class ApiPermissions {
   /** Required on the cluster for the parts of client APIs that only brokers use. */
   public static final Operation TO_ACT_AS_BROKER = CLUSTER_ACTION;

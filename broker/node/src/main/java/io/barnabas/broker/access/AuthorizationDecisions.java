@@ -3,7 +3,6 @@ package io.barnabas.broker.access;
 import static io.barnabas.broker.access.ApiPermissions.TO_SUBSCRIBE;
 import static io.barnabas.environment.task.Stages.outcome;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * Caches an authorizer plugin's decisions for one request. Only code on a plugin thread calls the
  * plugin; code on a shard reads the cached decisions.
  */
-@Internal
 public final class AuthorizationDecisions {
   private final ExternalAuthorizer authorizer;
   private final Asker asker;

@@ -1,6 +1,5 @@
 package io.barnabas.broker.access;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.CreateTopicsResponse;
@@ -11,7 +10,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Authorized changes, which reach the audit log when their outcome is known. */
-@Internal
 public final class PendingChanges {
   static final PendingChanges NONE = new PendingChanges(List.of(), _ -> {});
 

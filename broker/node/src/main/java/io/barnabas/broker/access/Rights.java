@@ -1,7 +1,6 @@
 package io.barnabas.broker.access;
 
 import io.barnabas.console.figures.AuditEvent.Kind;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.acl.ResourceType;
@@ -60,13 +59,11 @@ public final class Rights {
   }
 
   /** Null unless a plugin decides. */
-  @Internal
   public @Nullable AuthorizationDecisions verdicts() {
     return verdicts;
   }
 
   /** Asks the plugin about what a request names. To be called on its thread. */
-  @Internal
   public void prepare(Message request, short version) {
     new AuthorizationPrefetch(
             needs(), Objects.requireNonNull(verdicts), control, requester.principal(), version)
@@ -77,13 +74,11 @@ public final class Rights {
     return ApiPermissions.of(api, control.trustsBrokers());
   }
 
-  @Internal
   public Operation operationOn(ResourceType type) {
     return needs().operationOn(type);
   }
 
   /** Whether the client has the permission on the cluster that replaces the API's others. */
-  @Internal
   public boolean coverAll() {
     Operation shortcut = needs().shortcut();
     return shortcut != null && coverCluster(shortcut);
@@ -93,7 +88,6 @@ public final class Rights {
    * Runs work that needs permissions which the request does not name. With a plugin it runs on
    * another thread, so it must touch no state of a shard. Completes on the request's shard.
    */
-  @Internal
   public <T> CompletionStage<T> decide(Supplier<T> work) {
     return verdicts == null
         ? CompletableFuture.completedStage(work).thenApply(Supplier::get)
@@ -101,13 +95,11 @@ public final class Rights {
   }
 
   /** {@link #decide} as a step of {@code thenCompose}. */
-  @Internal
   public <T, R> Function<T, CompletionStage<R>> deciding(Function<T, R> work) {
     return value -> decide(() -> work.apply(value));
   }
 
   /** Gets a plugin's verdicts on more topics, such as those of a session. */
-  @Internal
   public CompletionStage<?> prepareTopics(Supplier<Stream<@Nullable String>> names) {
     if (verdicts == null) {
       return CompletableFuture.completedStage(true);
@@ -135,18 +127,15 @@ public final class Rights {
     return noted(has(operation, type, name, Audit.ALL), operation, type, name);
   }
 
-  @Internal
   public boolean allow(ResourceType type, String name) {
     return allow(operationOn(type), type, name);
   }
 
-  @Internal
   public boolean allowOnCluster() {
     return allow(ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
   }
 
   /** As {@link #allow}, on the cluster. */
-  @Internal
   public boolean allowOnCluster(Operation operation) {
     return allow(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
   }
@@ -182,13 +171,11 @@ public final class Rights {
   }
 
   /** Adds a command for a mirror link to the request's changes. */
-  @Internal
   public void expectMirrorChange(String link, String command) {
     expect(ChangeResults.mirrorLink(link), "mirror " + link + ": " + command);
   }
 
   /** Removes the changes that were authorized so far. The caller must report their outcome. */
-  @Internal
   public PendingChanges takeChanges() {
     if (changes == null) {
       return PendingChanges.NONE;
@@ -206,7 +193,6 @@ public final class Rights {
     return known == null || allow(operation, ResourceType.TOPIC, known);
   }
 
-  @Internal
   public boolean allowTopic(@Nullable String name, Uuid id) {
     return allowTopic(operationOn(ResourceType.TOPIC), name, id);
   }
@@ -226,7 +212,6 @@ public final class Rights {
     return has(operation, type, name, isListing ? Audit.ALLOWED : Audit.ALL);
   }
 
-  @Internal
   public boolean cover(ResourceType type, String name) {
     return cover(operationOn(type), type, name);
   }
@@ -266,13 +251,11 @@ public final class Rights {
     }
   }
 
-  @Internal
   public void require(ResourceType type, String name) {
     require(operationOn(type), type, name);
   }
 
   /** As {@link #require}, on the cluster. */
-  @Internal
   public void requireOnCluster() {
     require(ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
   }
@@ -297,13 +280,11 @@ public final class Rights {
     return ifAllowed(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME, action);
   }
 
-  @Internal
   public <T> CompletionStage<T> ifAllowed(
       ResourceType type, String name, Supplier<? extends CompletionStage<T>> action) {
     return ifAllowed(operationOn(type), type, name, action);
   }
 
-  @Internal
   public <T> CompletionStage<T> ifAllowedOnCluster(Supplier<? extends CompletionStage<T>> action) {
     return ifAllowed(operationOn(ResourceType.CLUSTER), action);
   }
@@ -315,7 +296,6 @@ public final class Rights {
   }
 
   /** Whether the client might be allowed more without its groups. */
-  @Internal
   public boolean haveGroupDenials() {
     return control.hasGroupDenials(requester);
   }
@@ -329,7 +309,6 @@ public final class Rights {
    * A refusal that names the user and the missing ACL. The name must come from the request, so that
    * it reveals nothing.
    */
-  @Internal
   public RefusedException denial(Operation operation, ResourceType type, String name) {
     return new RefusedException(
         refusal(type).error(),
@@ -343,12 +322,10 @@ public final class Rights {
                     : " " + name.substring(0, Math.min(name.length(), MAX_SHOWN_CHARS))));
   }
 
-  @Internal
   public RefusedException denial(ResourceType type, String name) {
     return denial(operationOn(type), type, name);
   }
 
-  @Internal
   public RefusedException clusterDenial() {
     return denial(ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
   }

@@ -1,7 +1,6 @@
 package io.barnabas.broker.access;
 
 import io.barnabas.console.web.Permit;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.image.ClusterImage;
@@ -11,7 +10,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Scheduling a record needs the permission to write to its target too. */
-@Internal
 public final class ScheduledWrites {
   private ScheduledWrites() {}
 

@@ -3,7 +3,6 @@ package io.barnabas.broker.cluster;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.storage.LogDirs;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Backoff;
@@ -205,7 +204,6 @@ public final class ActiveController implements ControllerLink {
   }
 
   /** To the listeners of controllers. Any shard. */
-  @Internal
   public Transport transport() {
     return transport;
   }
@@ -332,7 +330,6 @@ public final class ActiveController implements ControllerLink {
     return isUnreachable(cause);
   }
 
-  @Internal
   @Override
   public void onDiskStalled() {
     store.resign();

@@ -17,7 +17,6 @@ import io.barnabas.broker.storage.SlowDisks;
 import io.barnabas.broker.storage.StrayLogs;
 import io.barnabas.broker.takeover.KafkaTakeover;
 import io.barnabas.broker.takeover.TieredTopics;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.directory.LogDirectory;
@@ -86,19 +85,16 @@ public final class ClusterMember {
     CompletionStage<Void> open(ActiveController controller);
 
     /** Fails a wait for other nodes once this node's start is abandoned. */
-    @Internal
     default <T> CompletionStage<T> unlessAbandoned(CompletionStage<T> wait) {
       return wait;
     }
 
     /** As {@link #unlessAbandoned}, for a wait that lasts until the controllers are up. */
-    @Internal
     default <T> CompletionStage<T> awaitController(CompletionStage<T> wait) {
       return wait;
     }
 
     /** Lets whoever starts the node know that a restart would only repeat this work. */
-    @Internal
     default <T> CompletionStage<T> awaitRecovery(CompletionStage<T> recovery) {
       return recovery;
     }
@@ -197,7 +193,6 @@ public final class ClusterMember {
   }
 
   /** Starts the member with the given features in place of those of the assembly. */
-  @Internal
   public static CompletionStage<ClusterMember> start(
       BrokerConfig config,
       List<? extends Shard> shards,
@@ -399,7 +394,6 @@ public final class ClusterMember {
     return proposals.failures();
   }
 
-  @Internal
   public NodeFeatures features() {
     return features;
   }
@@ -412,7 +406,6 @@ public final class ClusterMember {
     return local.logDirMoves();
   }
 
-  @Internal
   public SlowDisks slowDisks() {
     return slowDisks;
   }
@@ -421,7 +414,6 @@ public final class ClusterMember {
     return local.logDirWatch();
   }
 
-  @Internal
   public ControllerClient controllerClient() {
     return client;
   }

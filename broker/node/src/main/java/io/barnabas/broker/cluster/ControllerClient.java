@@ -2,7 +2,6 @@ package io.barnabas.broker.cluster;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.controller.Command;
@@ -32,7 +31,6 @@ public final class ControllerClient {
   private volatile CreationReview review = _ -> CompletableFuture.completedStage(Map.of());
 
   /** Sees the topics that are to be created automatically, on the controller's shard. */
-  @Internal
   @FunctionalInterface
   public interface CreationReview {
     /** Completes with the reasons why some must not be created yet, by name. */
@@ -53,7 +51,6 @@ public final class ControllerClient {
   }
 
   /** Whom the controller has probably elected in this broker's place, unknown to the image. */
-  @Internal
   public OptionalInt presumedSuccessor(TopicImage topic, int partition) {
     return referrals.successorOf(topic, partition);
   }
@@ -68,7 +65,6 @@ public final class ControllerClient {
         .exceptionallyCompose(recovery(cause -> CompletableFuture.failedStage(told(cause))));
   }
 
-  @Internal
   public void reviewAutoCreation(CreationReview next) {
     review = next;
   }
@@ -77,7 +73,6 @@ public final class ControllerClient {
    * As {@link #submit}, for topics that a client needs and has not asked to create. Those that the
    * review refuses get UNKNOWN_TOPIC_OR_PARTITION.
    */
-  @Internal
   public CompletionStage<List<CreatableTopicResult>> autoCreate(
       Shard asker, List<CreatableTopic> topics) {
     return Stages.ask(asker, shard, () -> review.refusals(topics))

@@ -1,6 +1,5 @@
 package io.barnabas.broker.cluster;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
@@ -13,7 +12,6 @@ import java.util.function.BooleanSupplier;
  * Waits until this node's metadata image contains a change, because the controller's response may
  * arrive first.
  */
-@Internal
 public final class ImageWait {
   private static final long POLL_MS = 5;
 

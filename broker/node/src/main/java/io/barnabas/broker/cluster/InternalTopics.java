@@ -1,6 +1,5 @@
 package io.barnabas.broker.cluster;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.CoordinatorTopics;
 import io.barnabas.metadata.image.PartitionImage;
@@ -32,7 +31,6 @@ public final class InternalTopics {
    *
    * @param leaderless makes what is thrown for a topic with a partition that has no leader
    */
-  @Internal
   public static Map<Integer, Integer> coordinatorsByBroker(
       ClusterImage image, List<String> names, Function<String, RuntimeException> leaderless) {
     Map<Integer, Integer> coordinators = new TreeMap<>();

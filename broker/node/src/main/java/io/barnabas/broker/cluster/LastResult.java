@@ -1,6 +1,5 @@
 package io.barnabas.broker.cluster;
 
-import io.barnabas.environment.Internal;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  * Caches the last result of a computation, so that periodic sampling does not rescan an unchanged
  * image. Thread-safe.
  */
-@Internal
 public final class LastResult<T> {
   private record Known<T>(List<?> inputs, T result) {}
 

@@ -2,7 +2,6 @@ package io.barnabas.broker.cluster;
 
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.storage.LogDirWatch;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.replication.follow.ShardFetchers;
@@ -17,7 +16,6 @@ import java.util.function.Function;
  * @param image the metadata whose partitions the shards know; any thread may read it
  * @param fetchers returns the fetchers of a shard's replicas, which are confined to that shard
  */
-@Internal
 public record NodeServices(
     Shard home,
     NodeTransports network,

@@ -1,6 +1,5 @@
 package io.barnabas.broker.cluster;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Transport;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -20,19 +19,16 @@ public interface NodeTransports {
    * blocks: invalid settings fail the connections instead. Must be overridden if {@link #toBrokers}
    * carries credentials.
    */
-  @Internal
   default Transport toSource(MirrorLink link) {
     return toBrokers();
   }
 
   /** Returns this node's plugins. A simulated node has none. */
-  @Internal
   default Plugins plugins() {
     return Plugins.NONE;
   }
 
   /** Opens the store of {@code remote.storage.url}; the caller closes it. */
-  @Internal
   default Optional<ObjectStore> openObjectStore(BrokerConfig config) {
     return ObjectStores.open(config);
   }

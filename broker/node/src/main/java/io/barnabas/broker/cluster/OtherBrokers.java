@@ -2,7 +2,6 @@ package io.barnabas.broker.cluster;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.log.TopicPartition;
@@ -68,7 +67,6 @@ public final class OtherBrokers {
    * Declares that the askers repeat a failed request without harm, so that a silent connection may
    * be given up before the request times out. Call this before the first request.
    */
-  @Internal
   public OtherBrokers forRepeatableRequests() {
     waitMs = USUAL_ANSWER_MS;
     return this;

@@ -1,6 +1,5 @@
 package io.barnabas.broker.cluster;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.replication.CopyLimit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -8,7 +7,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * Limits copying for all shards together. A second's worth may go out at once; what was counted
  * beyond the rate is waited for.
  */
-@Internal
 public final class SharedCopyLimit implements CopyLimit {
   private static final long SECOND_NS = 1_000_000_000;
 

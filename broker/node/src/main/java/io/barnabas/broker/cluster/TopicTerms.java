@@ -1,6 +1,5 @@
 package io.barnabas.broker.cluster;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogConfig.Compaction;
 import io.barnabas.log.LogConfig.Flush;
@@ -22,7 +21,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Translates a topic's configs into the settings of its partitions. */
-@Internal
 public record TopicTerms(
     int minInsyncReplicas,
     LogConfig logConfig,

@@ -5,7 +5,6 @@ import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.network.ClientLoop;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.metadata.image.BrokerRegistration;
@@ -41,7 +40,6 @@ public record InnerClients(
   }
 
   /** Connects to this broker on the given shard, and to the others over the network. */
-  @Internal
   public Transport transport(Transport network, Shard serving) {
     return new InnerTransport(
         network, this::isOwn, serving, reach.address(), reach.own(), new PeerLogLimit());

@@ -21,7 +21,6 @@ import io.barnabas.console.figures.ObservedNode;
 import io.barnabas.console.figures.PartitionFaults;
 import io.barnabas.console.figures.ShareFigures;
 import io.barnabas.console.login.Accounts;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.metadata.acl.Requester;
@@ -107,7 +106,6 @@ public final class InnerView implements ObservedBroker, ObservedNode {
         () -> new ConsoleAccounts(config, image, bootstrapUsers));
   }
 
-  @Internal
   public InnerView(
       BrokerConfig config,
       BrokerMetrics metrics,
@@ -142,7 +140,6 @@ public final class InnerView implements ObservedBroker, ObservedNode {
     return troubles;
   }
 
-  @Internal
   @Override
   public List<DiskUsage> diskUsage() {
     return config.cluster().isBroker()
@@ -150,14 +147,12 @@ public final class InnerView implements ObservedBroker, ObservedNode {
         : List.of();
   }
 
-  @Internal
   @Override
   public List<String> slowDirectories() {
     SlowDisks disks = metrics.health(config).member().slowDisks();
     return config.storage().logDirs().stream().filter(it -> disks.isSlow(Path.of(it))).toList();
   }
 
-  @Internal
   @Override
   public long uncleanElections() {
     return metrics.uncleanElections();
@@ -168,7 +163,6 @@ public final class InnerView implements ObservedBroker, ObservedNode {
     return metrics.limitUsage();
   }
 
-  @Internal
   @Override
   public List<MirrorLinkMetrics> mirrors() {
     return metrics.features().stream().flatMap(it -> it.mirrors().stream()).toList();
@@ -204,7 +198,6 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   }
 
   /** The latch holds while no controller responds, for a survivor that only seemed cut off. */
-  @Internal
   @Override
   public boolean hasCaughtUp() {
     if (wasCutOff && metrics.reachesController()) {
@@ -281,7 +274,6 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   }
 
   @Override
-  @Internal
   public Map<String, String> blockedSchedules() {
     Map<String, String> blocked = new TreeMap<>();
     metrics.features().forEach(it -> blocked.putAll(it.blockedSchedules()));

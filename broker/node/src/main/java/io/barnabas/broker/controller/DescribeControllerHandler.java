@@ -2,7 +2,6 @@ package io.barnabas.broker.controller;
 
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
@@ -44,7 +43,6 @@ public final class DescribeControllerHandler implements ApiHandler<DescribeClust
    * @param listener the name of the one by which controllers are reached
    * @param advertised this controller's listeners
    */
-  @Internal
   public DescribeControllerHandler(
       int nodeId,
       String listener,

@@ -6,7 +6,6 @@ import io.barnabas.broker.security.Entrance;
 import io.barnabas.broker.security.PendingHandler;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Transport.FrameHandler;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
@@ -38,7 +37,6 @@ public record SharedListener(
   }
 
   @Override
-  @Internal
   public FrameHandler serve(
       Connection connection, Principal principal, Supplier<UserGroups> groups) {
     return new FrameHandler() {

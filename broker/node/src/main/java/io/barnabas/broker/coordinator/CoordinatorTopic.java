@@ -1,7 +1,6 @@
 package io.barnabas.broker.coordinator;
 
 import io.barnabas.broker.cluster.InternalTopics;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.CoordinatorConfig;
 import io.barnabas.metadata.config.ShareConfig;
 import io.barnabas.metadata.config.TransactionTerms;
@@ -106,7 +105,6 @@ public record CoordinatorTopic(
    * By how much failovers may multiply the state on a broker, taking the partitions that it follows
    * to be like those that it leads. A few led ones say little, hence the ceiling.
    */
-  @Internal
   public double failoverFactor(ClusterImage image, int nodeId, int ledPartitions) {
     TopicImage topic = image.topics().find(name);
     int hosted = 0;

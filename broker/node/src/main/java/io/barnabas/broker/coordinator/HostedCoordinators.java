@@ -6,7 +6,6 @@ import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.coordinator.runtime.CoordinatorRuntime;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.StateMachine;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
@@ -69,21 +68,18 @@ public final class HostedCoordinators<S extends StateMachine> {
   }
 
   /** Asks the coordinator of a partition of their topic. */
-  @Internal
   public <T> CompletionStage<T> askPartition(
       Shard asker, int partition, Function<S, Decision<T>> question) {
     return onPartition(asker, partition, runtime -> runtime.ask(question));
   }
 
   /** See {@link CoordinatorRuntime#askAsMember}. */
-  @Internal
   public <T> CompletionStage<T> askAsMember(
       Shard asker, String groupId, Function<S, Decision<T>> question) {
     return onPartition(asker, partitionOf(groupId), runtime -> runtime.askAsMember(question));
   }
 
   /** As {@link #askAsMember}, if the client has its API's permission on the group. */
-  @Internal
   public <T> CompletionStage<T> askForMember(
       Call<?> call, String groupId, Function<S, Decision<T>> question) {
     return call.rights()
@@ -91,7 +87,6 @@ public final class HostedCoordinators<S extends StateMachine> {
   }
 
   /** Asks for a client that has its API's permission on the group or transactional id. */
-  @Internal
   public <T> CompletionStage<T> askFor(
       Call<?> call, ResourceType type, String id, Function<S, Decision<T>> question) {
     return askFor(call, call.rights().operationOn(type), type, id, question);
@@ -133,7 +128,6 @@ public final class HostedCoordinators<S extends StateMachine> {
   }
 
   /** The shard of the coordinator of a group or transactional id. */
-  @Internal
   public Shard shardOf(String id) {
     return ownerOf(partitionOf(id));
   }

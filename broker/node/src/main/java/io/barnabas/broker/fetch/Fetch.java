@@ -12,7 +12,6 @@ import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.environment.Connection;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.acl.Operation;
@@ -100,7 +99,6 @@ public final class Fetch {
    * @param sessionsByShard the sessions of each shard, by its index
    * @param maxBytes the most that the broker answers, whatever the client asks for
    */
-  @Internal
   public static ApiHandler<FetchRequest> handler(
       Supplier<ClusterImage> image,
       Partitions partitions,

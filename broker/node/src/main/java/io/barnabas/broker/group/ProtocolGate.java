@@ -1,7 +1,6 @@
 package io.barnabas.broker.group;
 
 import io.barnabas.broker.request.Call;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -40,7 +39,6 @@ public final class ProtocolGate {
   }
 
   /** Runs the action if the client has the permission on the group that its API requires. */
-  @Internal
   public <T> CompletionStage<T> ifAllowed(
       Call<?> call, String groupId, Supplier<? extends CompletionStage<T>> action) {
     return ifAllowed(call, call.rights().operationOn(ResourceType.GROUP), groupId, action);

@@ -9,7 +9,6 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.security.SecurityValidator;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.image.ClusterImage;
@@ -45,7 +44,6 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
     this(controller, security, () -> ClusterImage.empty(""));
   }
 
-  @Internal
   public AlterConfigsHandler(
       ControllerClient controller, SecurityValidator security, Supplier<ClusterImage> image) {
     this.image = image;

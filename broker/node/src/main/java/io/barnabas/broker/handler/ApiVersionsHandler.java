@@ -2,7 +2,6 @@ package io.barnabas.broker.handler;
 
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.KnownFeature;
@@ -49,7 +48,6 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
   /**
    * @param brokerId empty on a controller's listener, where Kafka takes any node id too
    */
-  @Internal
   public ApiVersionsHandler(
       Supplier<ClusterImage> image, Optional<Supplier<Short>> kraftVersion, OptionalInt brokerId) {
     this.brokerId = brokerId;

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import io.barnabas.environment.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** What FindCoordinator may look for. */
@@ -16,7 +15,6 @@ public enum CoordinatorType {
   }
 
   /** Null where there is none with this number. */
-  @Internal
   public static @Nullable CoordinatorType of(byte keyType) {
     for (CoordinatorType type : values()) {
       if (type.keyType == keyType) {

@@ -6,7 +6,6 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.client.metadata.ByTopic;
-import io.barnabas.environment.Internal;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsRequest.DescribableLogDirTopic;
@@ -40,7 +39,6 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
   }
 
   /** Lets a feature add to the response, if the client is authorized. */
-  @Internal
   public void handle(
       Call<DescribeLogDirsRequest> call,
       Function<DescribeLogDirsResponse, CompletionStage<DescribeLogDirsResponse>> amend) {
@@ -55,7 +53,6 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
   }
 
   /** Whether a request with these topics asks for a partition. */
-  @Internal
   public static Predicate<TopicPartition> asked(@Nullable List<DescribableLogDirTopic> topics) {
     if (topics == null) {
       return _ -> true;

@@ -7,7 +7,6 @@ import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.message.ElectLeadersRequest;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Forwards ElectLeaders to the controller. */
-@Internal
 public record ElectLeadersHandler(ControllerClient controller)
     implements ApiHandler<ElectLeadersRequest> {
   @Override

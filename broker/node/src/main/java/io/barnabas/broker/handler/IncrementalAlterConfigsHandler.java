@@ -11,7 +11,6 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.security.SecurityValidator;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
@@ -65,7 +64,6 @@ public final class IncrementalAlterConfigsHandler
     this(controller, security, nodeId, () -> Long.MAX_VALUE);
   }
 
-  @Internal
   public IncrementalAlterConfigsHandler(
       ControllerClient controller,
       SecurityValidator security,

@@ -1,7 +1,6 @@
 package io.barnabas.broker.handler;
 
 import io.barnabas.environment.Connection;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adds to one response the current leaders of partitions that this broker does not lead (KIP-951).
  */
-@Internal
 public final class LeaderHints {
   /** A partition's leader. Both fields are -1 if the leader is unknown. */
   public record Leader(int id, int epoch) {}

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
@@ -14,7 +13,6 @@ public interface LogDirReport {
   CompletionStage<List<LogDir>> report(Shard asker);
 
   /** Whether the directory of a report takes no new partitions. */
-  @Internal
   default boolean isCordoned(String path) {
     return false;
   }

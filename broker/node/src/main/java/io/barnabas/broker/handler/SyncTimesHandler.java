@@ -7,7 +7,6 @@ import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.console.figures.DiskUsage;
 import io.barnabas.console.figures.SyncTimes;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import java.util.List;
 
@@ -16,7 +15,6 @@ import java.util.List;
  *
  * @param others handles all other DescribeLogDirs requests
  */
-@Internal
 public record SyncTimesHandler(
     SyncTimes.Source times, List<String> logDirs, ApiHandler<DescribeLogDirsRequest> others)
     implements ApiHandler<DescribeLogDirsRequest> {

@@ -9,7 +9,6 @@ import io.barnabas.broker.request.Call;
 import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.figures.NodeFacts;
 import io.barnabas.console.figures.TaskStatus;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.network.ProcessResources;
@@ -36,7 +35,6 @@ import java.util.stream.Stream;
  * @param risk describes a risk in the cluster's settings that only a node can detect
  * @param others handles all other DescribeCluster requests
  */
-@Internal
 public record TaskStatusHandler(
     int nodeId,
     boolean isController,

@@ -18,7 +18,6 @@ import io.barnabas.console.figures.ShareFigures;
 import io.barnabas.console.figures.Traffic;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupKind;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.real.ProcessTasks;
@@ -112,19 +111,16 @@ public final class BrokerMetrics {
   }
 
   /** Adds the used fraction of the limit on connections, which is asked for on the home shard. */
-  @Internal
   public void countConnections(DoubleSupplier usage) {
     limits.countConnections(usage);
   }
 
   /** The used percent of each limit, by its name. Any thread. */
-  @Internal
   public Map<String, Long> limitUsage() {
     return limits.percents();
   }
 
   /** In the whole cluster, since this node started. Any thread. */
-  @Internal
   public long uncleanElections() {
     return events.uncleanElections();
   }
@@ -139,7 +135,6 @@ public final class BrokerMetrics {
   }
 
   /** What the node's features report. Any thread. */
-  @Internal
   public List<FeatureMetrics> features() {
     return member.features().metrics();
   }
@@ -155,7 +150,6 @@ public final class BrokerMetrics {
   }
 
   /** Adds how often each plugin has thrown or missed its deadline. Any thread. */
-  @Internal
   public void countFailures(Plugins loaded) {
     plugins =
         out ->
@@ -299,7 +293,6 @@ public final class BrokerMetrics {
   }
 
   /** Whether the loss of the controller is this node's own fault. Any thread. */
-  @Internal
   public boolean isCutOff() {
     return contact.isCutOff();
   }

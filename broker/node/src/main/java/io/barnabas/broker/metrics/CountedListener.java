@@ -2,14 +2,12 @@ package io.barnabas.broker.metrics;
 
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.FrameHandler;
 import java.util.function.Function;
 
 /** Counts a listener's connections in the metrics of each connection's shard. */
-@Internal
 public record CountedListener(
     String name, Function<Shard, ShardMetrics> metrics, ConnectionAcceptor next)
     implements ConnectionAcceptor {

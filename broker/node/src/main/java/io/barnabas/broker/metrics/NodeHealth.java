@@ -1,7 +1,6 @@
 package io.barnabas.broker.metrics;
 
 import io.barnabas.broker.cluster.ClusterMember;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
@@ -33,7 +32,6 @@ public record NodeHealth(BrokerConfig config, ClusterMember member) {
   }
 
   /** Reports only faults local to this node, not those that affect all nodes at once. */
-  @Internal
   public Optional<String> whyBroken() {
     return whyUnhealthy()
         .or(
@@ -55,7 +53,6 @@ public record NodeHealth(BrokerConfig config, ClusterMember member) {
    * leaderless partitions, which may be waiting for a node that starts only after this node is
    * ready.
    */
-  @Internal
   public Optional<String> whyOutOfSync() {
     int self = config.nodeId();
     long behind =

@@ -1,6 +1,5 @@
 package io.barnabas.broker.metrics;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.real.ProcessTasks;
 import io.barnabas.environment.task.Supervisor.Trouble;
@@ -41,7 +40,6 @@ public final class ProcessMetrics implements MetricSource {
    * @param workersCpuNs the CPU time that the shards have used so far
    * @param workers how many threads may run the shards at a time
    */
-  @Internal
   public ProcessMetrics(
       LongSupplier workersCpuNs, int workers, LongSupplier usedRequestBytes, long maxRequestBytes) {
     this.workersCpuNs = workersCpuNs;

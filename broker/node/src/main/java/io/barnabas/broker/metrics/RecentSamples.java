@@ -1,6 +1,5 @@
 package io.barnabas.broker.metrics;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.observability.metrics.Samples;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.AbstractHistogram;
@@ -11,7 +10,6 @@ import org.HdrHistogram.IntCountsHistogram;
  * Counts all samples, but keeps a histogram of only the last one to two minutes, so that old
  * samples do not mask current behaviour. Confined to one shard.
  */
-@Internal
 public final class RecentSamples {
   private static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(1);
   private static final int SIGNIFICANT_DIGITS = 2;

@@ -3,7 +3,6 @@ package io.barnabas.broker.metrics;
 import io.barnabas.broker.partition.ReplicatedBytes;
 import io.barnabas.console.figures.RequestFigures;
 import io.barnabas.console.figures.Traffic;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ApiKey;
@@ -55,7 +54,6 @@ public final class ShardMetrics {
   }
 
   /** Counters for the console: its writes count here, and what it reads for itself nowhere. */
-  @Internal
   public ShardMetrics ofAppendsOnly() {
     ShardMetrics own = new ShardMetrics(shard);
     own.appends = this;
@@ -74,19 +72,16 @@ public final class ShardMetrics {
   }
 
   /** Takes the error codes of an API's responses. */
-  @Internal
   public IntConsumer errorsOf(ApiKey api) {
     return errors.computeIfAbsent(api, _ -> new ErrorCounts());
   }
 
   /** So many more requests have been read and wait for their handler, or fewer. */
-  @Internal
   public void onQueued(int requestCount) {
     queuedRequests += requestCount;
   }
 
   /** Reports these sessions, which are the shard's, from now on. */
-  @Internal
   public void watch(FetchSessions sessions) {
     fetchSessions = sessions;
   }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.partition;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Tasks;
@@ -28,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * changes, such as a flush or compaction, are noticed when {@link ShardHealth} next activates the
  * partition. Confined to one shard.
  */
-@Internal
 public final class ActivePartitions {
   /**
    * With fewer partitions than this across all shards, visiting all of them is cheap, so none is

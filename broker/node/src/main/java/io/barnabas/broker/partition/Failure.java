@@ -1,6 +1,5 @@
 package io.barnabas.broker.partition;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
@@ -50,19 +49,16 @@ public record Failure(ErrorCode error, @Nullable String message) {
   }
 
   /** The argument of {@code exceptionally} that makes a response of what the client is told. */
-  @Internal
   public static <T> Function<Throwable, T> told(Function<Failure, T> response) {
     return Stages.recovery(cause -> response.apply(of(cause)));
   }
 
   /** As {@link #told}, of the error code. */
-  @Internal
   public static <T> Function<Throwable, T> coded(Function<Short, T> response) {
     return told(it -> response.apply(it.error().code()));
   }
 
   /** As {@link #told}, of the error code and the message. */
-  @Internal
   public static <T> Function<Throwable, T> explained(
       BiFunction<Short, @Nullable String, T> response) {
     return told(it -> response.apply(it.error().code(), it.message()));

@@ -1,6 +1,5 @@
 package io.barnabas.broker.partition;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.TopicPartition;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -47,7 +46,6 @@ public final class OfflinePartitions implements Supplier<Set<TopicPartition>> {
   }
 
   /** Takes those of the lost partitions that can be hosted now. */
-  @Internal
   public List<TopicPartition> regain(Predicate<TopicPartition> isReady) {
     List<TopicPartition> ready = lost.stream().filter(isReady).toList();
     ready.forEach(lost::remove);

@@ -1,6 +1,5 @@
 package io.barnabas.broker.partition;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * Runs operations on many partitions with one message per shard. Results that are ready together
  * also return in one message. Single-use, and confined to the calling shard.
  */
-@Internal
 public final class PartitionBatch {
   private static final Trip[] NO_TRIPS = {};
 

@@ -1,6 +1,5 @@
 package io.barnabas.broker.partition;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.PartitionFollower;
@@ -38,7 +37,6 @@ public interface PartitionQuestion<R> {
   default void introduceTo(io.barnabas.replication.repair.ReplicaRepair repair) {}
 
   /** Asks a replica, which may have the question wait or refuse it. */
-  @Internal
   default CompletionStage<R> putTo(ReplicaLifecycle replica) {
     return replica.ask(this::attempt);
   }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.partition;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
@@ -43,7 +42,6 @@ public final class Partitions {
     return faults;
   }
 
-  @Internal
   public LeaderAckedTopics leaderAcked() {
     return leaderAcked;
   }
@@ -74,7 +72,6 @@ public final class Partitions {
   }
 
   /** Begins to move a log; completes when a restart would go on with that. */
-  @Internal
   public CompletionStage<Void> move(Shard asker, MoveOrder order) {
     TopicPartition name = order.target().topicPartition();
     ShardPartitions owner = ownerOf(name);
@@ -100,7 +97,6 @@ public final class Partitions {
   }
 
   /** The controller has ended a leader epoch; the metadata have yet to say so. */
-  @Internal
   public void onDeposed(TopicPartition partition, int leaderEpoch, boolean isSpared) {
     order(
         partition,
@@ -113,13 +109,11 @@ public final class Partitions {
     owner.shard().execute(() -> message.accept(owner));
   }
 
-  @Internal
   public boolean hasSeveralDirectories(Shard asker) {
     return shards.get(asker.index()).directoryCount() > 1;
   }
 
   /** While the controller is silent: has leaders that are isolated tell their waiting consumers. */
-  @Internal
   public void checkIsolation() {
     orderAll(owner -> owner.leaders().forEach(PartitionLeader::checkIsolation));
   }
@@ -129,7 +123,6 @@ public final class Partitions {
     return executors;
   }
 
-  @Internal
   public List<Scrubber.ShardLogs> logs() {
     return shards.stream().map(it -> new Scrubber.ShardLogs(it.shard(), it::logs)).toList();
   }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.partition;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * request memory and blocks its connection's later responses, so a slow directory can stall the
  * others. Confined to one shard.
  */
-@Internal
 public final class PendingWrites {
   /**
    * A directory may exceed its share of the request memory as long as it completes a write within

@@ -1,7 +1,6 @@
 package io.barnabas.broker.partition;
 
 import io.barnabas.console.figures.SyncTimes;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.replication.repair.ReplicaFault;
@@ -29,14 +28,12 @@ public final class ReplicaFaults {
       (_, _) -> CompletableFuture.completedStage(new SyncTimes(List.of()));
   private volatile Consumer<Path> onHung = _ -> {};
 
-  @Internal
   public void measureSyncsBy(SyncTimes.Source source, Consumer<Path> whileHung) {
     syncTimes = source;
     onHung = whileHung;
   }
 
   /** Returns the sync times of the disks that hold the replicas. */
-  @Internal
   public CompletionStage<SyncTimes> syncTimes(Shard asker, boolean probesFirst) {
     return syncTimes.get(asker, probesFirst);
   }
@@ -58,7 +55,6 @@ public final class ReplicaFaults {
   }
 
   /** Whether a write in a log directory has outlasted {@code log.disk.timeout.ms}. */
-  @Internal
   public boolean isHung(Path directory) {
     return hungByShard.values().stream().anyMatch(it -> it.contains(directory));
   }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.partition;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.PartitionLeader;
@@ -18,7 +17,6 @@ public record ReplicaStatus(Role role, ReplicaTerms terms) {
     return whole().local();
   }
 
-  @Internal
   public WholeLog whole() {
     return switch (role) {
       case PartitionLeader leader -> leader.whole();

@@ -2,7 +2,6 @@ package io.barnabas.broker.partition;
 
 import static io.barnabas.environment.task.Defects.guardEach;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Tasks;
@@ -104,7 +103,6 @@ public final class ShardPartitions {
   }
 
   /** Logs in these directories use their journals from now on. Each directory gets a new memory. */
-  @Internal
   public void useJournals(Map<Path, Journal> opened, Supplier<TailMemory> memory) {
     opened.forEach((path, it) -> journals.put(path, ShardJournal.of(shard, it, memory.get())));
   }
@@ -118,7 +116,6 @@ public final class ShardPartitions {
   }
 
   /** Partitions that come from now on can use the bucket. */
-  @Internal
   public void use(RemoteLogs storage) {
     remote = storage;
   }
@@ -129,7 +126,6 @@ public final class ShardPartitions {
         .stream().map(HostedPartition::offsets).toList();
   }
 
-  @Internal
   public ActivePartitions active() {
     return active;
   }
@@ -215,7 +211,6 @@ public final class ShardPartitions {
     return partitions.values().stream().flatMap(hosted -> hosted.log().stream()).toList();
   }
 
-  @Internal
   public List<PartitionLog> compactedLogs() {
     return partitions.values().stream()
         .filter(HostedPartition::isCompacted)
@@ -470,7 +465,6 @@ public final class ShardPartitions {
   }
 
   /** Begins to close all logs, but waits only for those of some directories. May be repeated. */
-  @Internal
   public CompletionStage<List<ClosedPartition>> close(Predicate<Path> isAwaited) {
     partitions.keySet().forEach(listeners::onEnded);
     for (HostedPartition hosted : partitions.values()) {

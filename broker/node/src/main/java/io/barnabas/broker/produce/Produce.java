@@ -18,7 +18,6 @@ import io.barnabas.broker.transaction.Enrollment;
 import io.barnabas.broker.transaction.TransactionalProducer;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AppendResult;
@@ -110,7 +109,6 @@ public final class Produce {
   }
 
   /** Answers produce requests. */
-  @Internal
   public static ApiHandler<ProduceRequest> handler(
       Supplier<ClusterImage> image,
       Partitions partitions,

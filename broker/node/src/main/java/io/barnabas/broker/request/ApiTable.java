@@ -2,7 +2,6 @@ package io.barnabas.broker.request;
 
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.quota.ClientQuotas;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
 import io.barnabas.network.PeerLogLimit;
@@ -66,7 +65,6 @@ public final class ApiTable {
   }
 
   /** The same APIs behind the hooks of features. The first hook of an API sees a request first. */
-  @Internal
   public ApiTable with(List<RequestHook<?>> hooks, ProduceRule rule) {
     Map<ApiKey, ServedApi<?>> hooked = new EnumMap<>(apis);
     for (RequestHook<?> hook : hooks.reversed()) {
@@ -75,7 +73,6 @@ public final class ApiTable {
     return new ApiTable(hooked.values(), access, quotas, rule);
   }
 
-  @Internal
   public ProduceRule produceRule() {
     return produceRule;
   }

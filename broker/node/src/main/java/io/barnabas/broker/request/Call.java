@@ -11,7 +11,6 @@ import io.barnabas.broker.quota.Usage;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Exchange.Shortage;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Defects;
@@ -161,7 +160,6 @@ public final class Call<Q extends Message> {
   }
 
   /** The request as plugins are told of it. */
-  @Internal
   public Asker asker() {
     return new Asker(
         info.requester(),
@@ -175,7 +173,6 @@ public final class Call<Q extends Message> {
   }
 
   /** The node's. */
-  @Internal
   public Plugins plugins() {
     return apis().access().plugins();
   }
@@ -212,7 +209,6 @@ public final class Call<Q extends Message> {
     context.software().set(name);
   }
 
-  @Internal
   public void clientSoftwareVersion(String version) {
     context.softwareVersion().set(version);
   }
@@ -236,13 +232,11 @@ public final class Call<Q extends Message> {
   }
 
   /** See {@link Exchange#shortage}. */
-  @Internal
   public @Nullable Shortage shortage() {
     return exchange.shortage();
   }
 
   /** Logs why the request is refused, unless its client has caused too many lines. */
-  @Internal
   public void logRefusal(String reason) {
     apis()
         .logLimit()
@@ -289,7 +283,6 @@ public final class Call<Q extends Message> {
   }
 
   /** See {@link Exchange#retain}. */
-  @Internal
   public Runnable retainRequest() {
     return exchange.retain();
   }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.request;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.record.BatchRule;
 import java.util.Map;
@@ -10,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * Lets a feature validate the records that clients produce. Followers, mirrors and restores bypass
  * it.
  */
-@Internal
 public interface ProduceRule {
   ProduceRule NONE = new ProduceRule() {};
 

@@ -4,7 +4,6 @@ import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Transport.FrameHandler;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.acl.UserGroups;
@@ -56,7 +55,6 @@ public final class RequestDispatcher implements FrameHandler {
     this(apis, connection, principal, () -> UserGroups.NONE, metrics);
   }
 
-  @Internal
   public RequestDispatcher(
       ApiTable apis,
       Connection connection,

@@ -1,6 +1,5 @@
 package io.barnabas.broker.request;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 
@@ -10,7 +9,6 @@ import io.barnabas.protocol.Message;
  *
  * @param <Q> the request class of {@code key}
  */
-@Internal
 public record RequestHook<Q extends Message>(ApiKey key, Interceptor<Q> interceptor) {
   /**
    * Called on the connection's shard. An interceptor that responds itself must check {@link

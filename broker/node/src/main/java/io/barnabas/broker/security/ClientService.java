@@ -6,7 +6,6 @@ import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.request.RequestDispatcher;
 import io.barnabas.console.figures.AuditEvent.Kind;
 import io.barnabas.environment.Connection;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport.FrameHandler;
 import io.barnabas.metadata.acl.Requester;
@@ -24,7 +23,6 @@ public record ClientService(ApiTable apis, Function<Shard, ShardMetrics> metrics
   }
 
   @Override
-  @Internal
   public FrameHandler serve(
       Connection connection, Principal principal, Supplier<UserGroups> groups) {
     if (!principal.equals(Principal.ANONYMOUS)) {

@@ -3,7 +3,6 @@ package io.barnabas.broker.security;
 import io.barnabas.broker.access.ScheduledWrites;
 import io.barnabas.console.login.Accounts;
 import io.barnabas.console.web.Permit;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Authorizer;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.acl.ResourceType;
@@ -77,13 +76,11 @@ public final class ConsoleAccounts implements Accounts {
   }
 
   @Override
-  @Internal
   public boolean mayManage(String user) {
     return managed.matcher(user).matches();
   }
 
   /** The accounts of a node, which go through its plugins if it has any. */
-  @Internal
   public static Accounts of(BrokerConfig config, Supplier<ClusterImage> image, Network network) {
     ConsoleAccounts builtIn = new ConsoleAccounts(config, image, network.bootstrapUsers());
     if (network.plugins().peers().isEmpty()) {
@@ -171,7 +168,6 @@ public final class ConsoleAccounts implements Accounts {
    * ACLs. Refusing the login instead would let one more ACL take all of a user's access away.
    */
   @Override
-  @Internal
   public Permit permitOfSignOn(String user, UserGroups groups, String address) {
     Permit own = permitOfMember(Principal.ofUser(user), groups, address);
     if (listenerThatMayHave(user).isEmpty()) {
@@ -196,7 +192,6 @@ public final class ConsoleAccounts implements Accounts {
   }
 
   @Override
-  @Internal
   public boolean isLocalName(String user) {
     Principal principal = Principal.ofUser(user);
     return principal.equals(Principal.ANONYMOUS)
@@ -206,7 +201,6 @@ public final class ConsoleAccounts implements Accounts {
   }
 
   @Override
-  @Internal
   public Optional<String> listenerSharingAclsOf(String user) {
     Principal principal = Principal.ofUser(user);
     return listenerThatMayHave(user)
@@ -222,7 +216,6 @@ public final class ConsoleAccounts implements Accounts {
   }
 
   @Override
-  @Internal
   public boolean mayBeRestrictedByGroups(String user) {
     return UserGroups.UNKNOWN.restrict(Principal.ofUser(user), image.get().acls());
   }

@@ -2,7 +2,6 @@ package io.barnabas.broker.security;
 
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.FrameHandler;
 import io.barnabas.metadata.acl.UserGroups;
@@ -42,7 +41,6 @@ public final class Entrance {
     FrameHandler serve(Connection connection, Principal principal);
 
     /** Serves a client whose token may name groups. */
-    @Internal
     default FrameHandler serve(
         Connection connection, Principal principal, Supplier<UserGroups> groups) {
       return serve(connection, principal);

@@ -10,7 +10,6 @@ import io.barnabas.broker.request.ApiTable;
 import io.barnabas.client.Cluster;
 import io.barnabas.console.figures.AuditEvent;
 import io.barnabas.console.figures.ConsoleMemory;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Authorizer;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
@@ -107,7 +106,6 @@ public final class HttpAccess implements ListenerAccess {
   }
 
   @Override
-  @Internal
   public String scheduleTarget(String topic) {
     return ScheduleSettings.targetIn(member.image().get().configs(ConfigResource.ofTopic(topic)));
   }
@@ -125,7 +123,6 @@ public final class HttpAccess implements ListenerAccess {
   }
 
   @Override
-  @Internal
   public long mirroredEndOffset(String topic) {
     return MirrorTopic.of(member.image().get(), topic)
         .map(it -> it.isPromoted() ? it.partition(0).end().offset() : Long.MAX_VALUE)
@@ -133,18 +130,15 @@ public final class HttpAccess implements ListenerAccess {
   }
 
   @Override
-  @Internal
   public int schemaDeletions() {
     return ClusterState.SCHEMA_DELETIONS.get(member.image().get());
   }
 
-  @Internal
   @Override
   public int schemaIdGaps() {
     return ClusterState.SCHEMA_ID_GAPS.get(member.image().get());
   }
 
-  @Internal
   @Override
   public boolean lacksSchemasClaim() {
     return started.schemaRegistry().isPresent()
@@ -190,7 +184,6 @@ public final class HttpAccess implements ListenerAccess {
     };
   }
 
-  @Internal
   @Override
   public Optional<PluginLogins> pluginLogins(InetAddress address, Optional<SSLSession> tls) {
     return network
@@ -211,7 +204,6 @@ public final class HttpAccess implements ListenerAccess {
   }
 
   @Override
-  @Internal
   public boolean allows(
       Requester who, UserGroups groups, Operation operation, ResourceType type, String name) {
     return ScheduledWrites.checkedBy(
@@ -232,13 +224,11 @@ public final class HttpAccess implements ListenerAccess {
   }
 
   @Override
-  @Internal
   public UserGroups groupsOf(String token) {
     return mechanisms.orElseThrow().groupsOf(token);
   }
 
   @Override
-  @Internal
   public UserGroups groupsOfPasswordLogin() {
     return mechanisms.map(CurrentMechanisms::groupsOfPlainLogin).orElse(UserGroups.NONE);
   }

@@ -1,7 +1,6 @@
 package io.barnabas.broker.security;
 
 import io.barnabas.broker.cluster.NodeTransports;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Transport;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -25,7 +24,6 @@ public interface Network extends NodeTransports {
   }
 
   /** All of it in plaintext, with an object store of the caller's. */
-  @Internal
   static Network plain(Transport transport, Function<BrokerConfig, Optional<ObjectStore>> stores) {
     return new Network() {
       @Override

@@ -3,7 +3,6 @@ package io.barnabas.broker.security;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Transport.FrameHandler;
 import io.barnabas.environment.task.Stages;
 import java.util.ArrayDeque;
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Buffers a connection's frames, in order, until their handler is chosen. Confined to one shard.
  */
-@Internal
 public final class PendingHandler implements FrameHandler {
   private final Queue<Exchange> held = new ArrayDeque<>();
   private @Nullable FrameHandler chosen;

@@ -1,7 +1,6 @@
 package io.barnabas.broker.security;
 
 import io.barnabas.broker.security.token.JsonWebTokens;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -76,7 +75,6 @@ public final class SecuredNetwork implements Network, AutoCloseable {
   }
 
   /** Whoever stops the broker closes them: it needs them until then. */
-  @Internal
   @Override
   public Plugins plugins() {
     return plugins;
@@ -158,7 +156,6 @@ public final class SecuredNetwork implements Network, AutoCloseable {
         .orElse(plain);
   }
 
-  @Internal
   @Override
   public Transport toSource(MirrorLink link) {
     return link.security().isEmpty()

@@ -6,7 +6,6 @@ import io.barnabas.broker.share.SharePartitions.Target;
 import io.barnabas.coordinator.share.delivery.Acquired;
 import io.barnabas.coordinator.share.delivery.Demand;
 import io.barnabas.coordinator.share.delivery.SharePartition;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers;
 import io.barnabas.environment.task.Defects;
@@ -78,7 +77,6 @@ public final class ShareFetchExecution {
    *
    * @param demand the limits for all partitions together
    */
-  @Internal
   public ShareFetchExecution(SharePartitions partitions, Call<?> call, Demand demand) {
     this(partitions, call.shard(), partitions.waitsOf(call), demand);
   }

@@ -10,7 +10,6 @@ import io.barnabas.coordinator.share.delivery.Demand;
 import io.barnabas.coordinator.share.delivery.SharePartition;
 import io.barnabas.coordinator.share.session.ShareSessions;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -146,7 +145,6 @@ public final class SharePartitions {
    * Fetch: a response that holds memory can be evicted, which costs a delivery attempt. Never
    * fails.
    */
-  @Internal
   public CompletionStage<Outbound> toSend(Shard asker, Target target, ByteBuffer batches) {
     if (batches.remaining() < SENT_FROM_LOG_BYTES) {
       return CompletableFuture.completedStage(Outbound.of(batches));
@@ -202,7 +200,6 @@ public final class SharePartitions {
   }
 
   /** One record's state. Fails unless this broker leads the partition. */
-  @Internal
   public CompletionStage<ShareRecord> record(Shard asker, Target target, long offset) {
     return partitions.<ShareRecord>ask(
         asker, target.partition(), leader -> ownerOf(target).record(leader, target.key(), offset));

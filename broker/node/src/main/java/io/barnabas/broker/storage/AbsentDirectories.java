@@ -3,7 +3,6 @@ package io.barnabas.broker.storage;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.cluster.OtherBrokers;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
@@ -31,7 +30,6 @@ import org.slf4j.LoggerFactory;
  * Watches the log directories that could not be opened at startup, until each has returned, been
  * replaced or been given up. Confined to the home shard.
  */
-@Internal
 public final class AbsentDirectories {
   private static final Logger log = LoggerFactory.getLogger(AbsentDirectories.class);
   private static final long LOOK_EVERY_MS = 1_000;

@@ -4,7 +4,6 @@ import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.partition.Partitions;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
@@ -119,7 +118,6 @@ public final class DirectoryLosses {
    * with the registration feature that tells the next start to check the id, or with no feature if
    * a write failed, as on a full disk.
    */
-  @Internal
   public CompletionStage<List<FeatureRange>> beginRun(long previousEpoch, Uuid incarnation) {
     incarnate =
         path ->
@@ -140,7 +138,6 @@ public final class DirectoryLosses {
    * Returns the registration that the directories were checked against. The check says nothing
    * about later registrations.
    */
-  @Internal
   public @Nullable BrokerRegistration assessedRun() {
     return assessedRun;
   }

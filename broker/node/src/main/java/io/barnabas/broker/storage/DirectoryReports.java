@@ -1,7 +1,6 @@
 package io.barnabas.broker.storage;
 
 import io.barnabas.broker.partition.ReplicaFaults;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
@@ -116,7 +115,6 @@ public final class DirectoryReports {
   }
 
   /** Also reports replicas as suspended whose slow disk holds their partition back. */
-  @Internal
   public void include(SlowDisks disks) {
     slowDisks = disks;
   }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.storage;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.directory.DiskSpace;
 
 /**
@@ -18,7 +17,6 @@ public record DiskReserve(long bytes) {
   /** Less than a batch may have. */
   private static final long NEARLY_FULL_BYTES = 1 << 20;
 
-  @Internal
   public boolean isReachedBy(DiskSpace room) {
     return allowed(room) < NEARLY_FULL_BYTES;
   }

@@ -1,7 +1,5 @@
 package io.barnabas.broker.storage;
 
-import io.barnabas.environment.Internal;
-
 /** A log directory that is not this node's. The message is for the operator. */
 public final class ForeignDirectoryException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -18,12 +16,10 @@ public final class ForeignDirectoryException extends RuntimeException {
   }
 
   /** For a folder that is not the node's directory only because a disk may be unmounted. */
-  @Internal
   public static ForeignDirectoryException missing(String message) {
     return new ForeignDirectoryException(message, true);
   }
 
-  @Internal
   public boolean isMissing() {
     return isMissing;
   }

@@ -5,7 +5,6 @@ import io.barnabas.broker.partition.MoveListener;
 import io.barnabas.broker.partition.MoveOrder;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
@@ -64,7 +63,6 @@ public final class LogDirMoves {
   }
 
   /** The folders that {@link LeftFutureLogs} has emptied go once the moves have new ones. */
-  @Internal
   public void resume() {
     Map<TopicPartition, CompletionStage<Void>> recorded = new HashMap<>();
     Map<TopicPartition, Path> wishes = logDirs.takeWishes();

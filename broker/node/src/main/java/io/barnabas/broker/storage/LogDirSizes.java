@@ -9,7 +9,6 @@ import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.DiskWait;
 import io.barnabas.environment.DiskWork;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
@@ -48,7 +47,6 @@ public final class LogDirSizes implements LogDirReport {
   }
 
   /** Both functions are asked on any thread. */
-  @Internal
   public LogDirSizes(
       Partitions partitions,
       Supplier<Collection<DirectoryState>> directories,

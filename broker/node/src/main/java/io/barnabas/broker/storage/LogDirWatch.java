@@ -4,7 +4,6 @@ import static io.barnabas.environment.task.Stages.outcome;
 
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Task;
@@ -78,7 +77,6 @@ public final class LogDirWatch {
   }
 
   /** Any thread. */
-  @Internal
   public boolean isCordoned(Path directory) {
     return logDirs.isCordoned(directory);
   }
@@ -100,7 +98,6 @@ public final class LogDirWatch {
   }
 
   /** Takes in the directories that were opened or given up since the start. */
-  @Internal
   public void refresh() {
     listDirectories();
     for (OwnedDirectory dir : logDirs.owned()) {

@@ -3,7 +3,6 @@ package io.barnabas.broker.storage;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.partition.PartitionPlace;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -112,7 +111,6 @@ public final class LogDirs {
    *     own
    * @param version of {@link MetaProperties}: whether the cluster has a ZooKeeper
    */
-  @Internal
   public static CompletionStage<LogDirs> open(
       Shard shard, NodeFolders node, JournalTerms terms, Optional<String> cluster, int version) {
     return LogDirsOpening.start(shard, node, terms, cluster, version);
@@ -141,7 +139,6 @@ public final class LogDirs {
   }
 
   /** Whether all logs were closed in order; unknown of a directory that is not open. */
-  @Internal
   public boolean wasCleanShutdown() {
     return offline().isEmpty() && directories().stream().allMatch(LogDirectory::wasCleanShutdown);
   }
@@ -240,7 +237,6 @@ public final class LogDirs {
   }
 
   /** Gives one directory back, whatever the others do. */
-  @Internal
   public CompletionStage<Void> release(LogDirectory directory, boolean isInOrder) {
     return journals
         .close(directory.path())
@@ -264,7 +260,6 @@ public final class LogDirs {
   }
 
   /** Never fails: the barriers of the log directories keep Kafka out, and this one tells it why. */
-  @Internal
   public CompletionStage<Void> barMetadataLog() {
     return inMetadataDir(folder -> new KafkaBarrier(folder)::raiseInMetadataLog);
   }
@@ -306,7 +301,6 @@ public final class LogDirs {
   }
 
   /** From now on these get a new partition only where no other directory works. */
-  @Internal
   public void cordon(List<Path> directories) {
     cordoned = directories;
   }
@@ -316,7 +310,6 @@ public final class LogDirs {
     return cordoned.contains(directory);
   }
 
-  @Internal
   public List<Uuid> cordonedIds() {
     return owned.stream()
         .filter(it -> isCordoned(it.path()))
@@ -344,7 +337,6 @@ public final class LogDirs {
   }
 
   /** Keeps a new only replica off a folder over which a missing disk may yet be mounted. */
-  @Internal
   public void avoidStandIns(TopicPartition partition) {
     DirectorySurvey survey = opening.survey();
     if (!wishes.containsKey(partition) && !survey.missing().isEmpty()) {

@@ -1,6 +1,5 @@
 package io.barnabas.broker.storage;
 
-import io.barnabas.environment.Internal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +10,6 @@ import java.util.Optional;
  * @param metadataDir empty with ZooKeeper
  * @param hasPeers whether other controllers or ZooKeeper keep the metadata
  */
-@Internal
 public record NodeFolders(
     int nodeId,
     List<Path> logDirs,

@@ -3,7 +3,6 @@ package io.barnabas.broker.storage;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.partition.CheckpointedOffsets;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
@@ -40,7 +39,6 @@ import java.util.function.Function;
  * say which logs there are, because the node's copy of the metadata may lack the newest topics. Use
  * an instance only once, on its shard.
  */
-@Internal
 public final class OfflineRecovery {
   private static final int PARALLEL_LOGS = 8;
   private static final long TAIL_BYTES = 16 << 20;

@@ -3,7 +3,6 @@ package io.barnabas.broker.storage;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.partition.CheckpointedOffsets;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
@@ -59,7 +58,6 @@ public final class OffsetCheckpoints {
     directories.forEach(this::add);
   }
 
-  @Internal
   public void add(LogDirectory directory) {
     kept.put(directory.path(), KEPT.stream().map(file -> new KeptFile(directory, file)).toList());
   }
@@ -72,13 +70,11 @@ public final class OffsetCheckpoints {
     return writeIn(directories(), offsets);
   }
 
-  @Internal
   public List<Path> directories() {
     return List.copyOf(kept.keySet());
   }
 
   /** As {@link #write(Collection)}, in some of the directories. */
-  @Internal
   public CompletionStage<Set<Path>> writeIn(
       List<Path> directories, Collection<CheckpointedOffsets> offsets) {
     Map<Path, List<CheckpointedOffsets>> byDirectory =
@@ -107,7 +103,6 @@ public final class OffsetCheckpoints {
    *
    * @param gone partitions that have left the directory; one that is back is among the changed too
    */
-  @Internal
   public CompletionStage<Set<Path>> update(
       Path directory, List<CheckpointedOffsets> changed, List<TopicPartition> gone) {
     for (KeptFile file : filesIn(directory)) {

@@ -7,7 +7,6 @@ import io.barnabas.broker.cluster.LocalPartitions;
 import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.environment.DiskLoad;
 import io.barnabas.environment.DiskUse;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.EarlyVerdict;
@@ -43,7 +42,6 @@ import org.jspecify.annotations.Nullable;
  * until a write is slow. Then this broker and its peers time an identical small sync, which is
  * unaffected by network distance, throttles and write sizes. Confined to the home shard.
  */
-@Internal
 public final class SlowDisks {
   private static final long CHECK_MS = 1_000;
   private static final long STALL_CHECK_MS = 50;

@@ -1,6 +1,5 @@
 package io.barnabas.broker.takeover;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.DirectorySummary;
 import io.barnabas.log.directory.DirectorySurvey;
@@ -33,7 +32,6 @@ import java.util.stream.Collectors;
  * @param unfinishedMoves copies of partitions that were being moved between log directories
  * @param forKafka the metadata log to write, unless Kafka can use the present one
  */
-@Internal
 public record RollbackPlan(
     MetaProperties owner,
     List<Path> logDirs,

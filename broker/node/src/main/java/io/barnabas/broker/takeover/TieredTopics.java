@@ -1,6 +1,5 @@
 package io.barnabas.broker.takeover;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.Tiering;
@@ -31,7 +30,6 @@ public final class TieredTopics {
   }
 
   /** As {@link #requireNone}; a broker without a bucket also stays out of a cluster that tiers. */
-  @Internal
   public static ClusterImage requireReadable(ClusterImage image, BrokerConfig config) {
     if (config.cluster().isBroker() && !config.canTier()) {
       Tiering tiering = new Tiering(image);

@@ -2,7 +2,6 @@ package io.barnabas.console.figures;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.primitive.RawTaggedField;
@@ -21,7 +20,6 @@ import java.util.stream.Stream;
  * @param points the restore points, newest first
  * @param gaps the gaps of the newest partial point; like {@code troubles}, they may name any topic
  */
-@Internal
 public record BackupStatus(
     Summary summary, List<Point> points, List<String> gaps, List<String> troubles) {
   /**

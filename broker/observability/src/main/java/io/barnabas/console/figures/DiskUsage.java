@@ -3,7 +3,6 @@ package io.barnabas.console.figures;
 import io.barnabas.client.Cluster;
 import io.barnabas.environment.CommitTimes;
 import io.barnabas.environment.DiskLoad;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
@@ -25,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @param uses those with traffic, the largest first
  * @param syncs null before the first journal commit, and from releases before 0.7.0
  */
-@Internal
 public record DiskUsage(String path, String shortOf, List<Use> uses, @Nullable Syncs syncs) {
   public static final String THROUGHPUT = "throughput";
   public static final String IOPS = "IOPS";

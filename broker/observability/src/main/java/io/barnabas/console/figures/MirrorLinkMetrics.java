@@ -1,7 +1,5 @@
 package io.barnabas.console.figures;
 
-import io.barnabas.environment.Internal;
-
 /**
  * A link's metrics on one broker, covering the partitions that the broker leads and its work as
  * link coordinator.
@@ -12,7 +10,6 @@ import io.barnabas.environment.Internal;
  * @param failure the error of one failed partition; empty if there is none
  * @param problem a problem of the link, or else of one partition; empty if there is none
  */
-@Internal
 public record MirrorLinkMetrics(
     String link,
     Partitions partitions,

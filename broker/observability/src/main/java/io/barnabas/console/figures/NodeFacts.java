@@ -1,6 +1,5 @@
 package io.barnabas.console.figures;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.primitive.TaggedFields;
 import java.util.Optional;
@@ -13,7 +12,6 @@ import java.util.stream.Stream;
  * @param openFiles the limit of the process
  * @param readBytes the largest response that its console and HTTP proxy can read
  */
-@Internal
 public record NodeFacts(String version, long openFiles, long readBytes) {
   private static final int TAG = 10_001;
 

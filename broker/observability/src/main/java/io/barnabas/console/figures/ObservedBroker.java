@@ -1,6 +1,5 @@
 package io.barnabas.console.figures;
 
-import io.barnabas.environment.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,31 +18,26 @@ public interface ObservedBroker extends ObservedCluster, ConsoleHost {
   }
 
   /** The used percent of each limit at which this node refuses clients, by the limit's name. */
-  @Internal
   default Map<String, Long> limitUsage() {
     return Map.of();
   }
 
   /** In the whole cluster, since this node started. */
-  @Internal
   default long uncleanElections() {
     return 0;
   }
 
   /** What the disks of the log directories are used for. */
-  @Internal
   default List<DiskUsage> diskUsage() {
     return List.of();
   }
 
   /** The log directories whose syncs have been slow for a while. */
-  @Internal
   default List<String> slowDirectories() {
     return List.of();
   }
 
   /** As {@link RemoteStatus#troubles}. Waits for all shards. */
-  @Internal
   default Map<String, String> remoteTroubles() {
     return Map.of();
   }
@@ -54,7 +48,6 @@ public interface ObservedBroker extends ObservedCluster, ConsoleHost {
   }
 
   /** Why this node can't serve, by a fault of its own. Anybody may read it. */
-  @Internal
   default Optional<String> whyBroken() {
     return whyUnhealthy();
   }
@@ -65,25 +58,21 @@ public interface ObservedBroker extends ObservedCluster, ConsoleHost {
   }
 
   /** Why a rolling restart should not go on from this ready node yet. Anybody may read it. */
-  @Internal
   default Optional<String> whyNotCaughtUp() {
     return Optional.of("this broker does not report its replicas");
   }
 
   /** Whether {@link #whyNotCaughtUp} has passed since the start, or since a cut-off ended. */
-  @Internal
   default boolean hasCaughtUp() {
     return false;
   }
 
   /** One for each link of the cluster. Waits for all shards if there are any. */
-  @Internal
   default List<MirrorLinkMetrics> mirrors() {
     return List.of();
   }
 
   /** Why due records are not delivered, by the schedule topics that this broker leads. */
-  @Internal
   default Map<String, String> blockedSchedules() {
     return Map.of();
   }

@@ -1,11 +1,9 @@
 package io.barnabas.console.figures;
 
-import io.barnabas.environment.Internal;
 import java.util.Optional;
 import java.util.Properties;
 
 /** Finds a JMX port without authentication. As in Kafka, {@code JMX_PORT} alone opens one. */
-@Internal
 public final class OpenJmxPort {
   private static final String JMX = "com.sun.management.jmxremote.";
 

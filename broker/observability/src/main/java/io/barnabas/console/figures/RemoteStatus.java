@@ -1,7 +1,6 @@
 package io.barnabas.console.figures;
 
 import io.barnabas.client.Cluster;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.primitive.RawTaggedField;
@@ -19,7 +18,6 @@ import java.util.TreeMap;
  * @param troubles the errors of a few topics, by topic name; the empty name means the whole bucket
  * @param sizeBytes the remote sizes of the requested tiered partitions, keyed like {@code orders-0}
  */
-@Internal
 public record RemoteStatus(Map<String, String> troubles, Map<String, Long> sizeBytes) {
   public static final int TAG = 10_000;
 

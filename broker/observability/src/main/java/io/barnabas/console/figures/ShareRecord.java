@@ -2,7 +2,6 @@ package io.barnabas.console.figures;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.environment.Internal;
 import java.nio.ByteBuffer;
 import java.util.stream.Stream;
 
@@ -13,7 +12,6 @@ import java.util.stream.Stream;
  *
  * @param deliveries -1 if the count is no longer stored
  */
-@Internal
 public record ShareRecord(State state, int deliveries) {
   public static final int TAG = 10_001;
   public static final ShareRecord FINISHED = new ShareRecord(State.FINISHED, -1);

@@ -1,6 +1,5 @@
 package io.barnabas.console.figures;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
  * @param calm the ids of the directories that have just passed a probe, and had no slow write
  *     lately. Only for {@link #requestAfterProbe}, and never from releases before 0.7.0.
  */
-@Internal
 public record SyncTimes(List<Directory> directories, List<String> calm) {
   private static final int TAG = 10_001;
   private static final String CALM = "calm ";

@@ -1,6 +1,5 @@
 package io.barnabas.console.figures;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.real.ProcessTasks;
 import io.barnabas.environment.task.Supervisor.Trouble;
 import io.barnabas.protocol.message.DescribeClusterRequest;
@@ -20,7 +19,6 @@ import java.util.stream.Stream;
  * @param lines one sentence per finding, prefixed with {@link #PAST} if the problem is over, or
  *     with {@link #RISK}
  */
-@Internal
 public record TaskStatus(List<String> lines) {
   public static final String PAST = "past ";
 

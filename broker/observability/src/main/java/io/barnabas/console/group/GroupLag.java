@@ -1,7 +1,6 @@
 package io.barnabas.console.group;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.barnabas.environment.Internal;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -33,7 +32,6 @@ public record GroupLag(
   }
 
   /** The group with only its partitions of some topics. */
-  @Internal
   public GroupLag inTopics(Predicate<String> topics) {
     return new GroupLag(
         id,

@@ -1,7 +1,6 @@
 package io.barnabas.console.login;
 
 import io.barnabas.console.web.Permit;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.UserGroups;
 import java.util.Optional;
 import java.util.Set;
@@ -20,19 +19,16 @@ public interface Accounts {
   boolean accepts(String user, String password);
 
   /** Checks a password, and gives the accounts that answer for this one login. */
-  @Internal
   default Optional<Accounts> logIn(String user, String password, String address) {
     return accepts(user, password) ? Optional.of(this) : Optional.empty();
   }
 
   /** What a user of the console's identity provider may do. */
-  @Internal
   default Permit permitOfSignOn(String user, UserGroups groups, String address) {
     return Permit.NOTHING;
   }
 
   /** Whether the name is reserved for a user who is not from the console's identity provider. */
-  @Internal
   default boolean isLocalName(String user) {
     return true;
   }
@@ -41,19 +37,16 @@ public interface Accounts {
    * If ALLOW ACLs name a single sign-on user but do not apply, the listener whose user they may be
    * meant for.
    */
-  @Internal
   default Optional<String> listenerSharingAclsOf(String user) {
     return Optional.empty();
   }
 
   /** Whether the DENY ACL of some group overlaps what the user is allowed. */
-  @Internal
   default boolean mayBeRestrictedByGroups(String user) {
     return false;
   }
 
   /** Whether plugins have a say in logins, so that no stamp tells when a password changes. */
-  @Internal
   default boolean hasPlugins() {
     return false;
   }
@@ -74,7 +67,6 @@ public interface Accounts {
   }
 
   /** Whether the console may set up this user. Another program may undo that for the others. */
-  @Internal
   default boolean mayManage(String user) {
     return true;
   }

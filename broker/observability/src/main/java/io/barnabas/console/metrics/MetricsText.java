@@ -2,7 +2,6 @@ package io.barnabas.console.metrics;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.console.figures.BrokerFigures;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.primitive.TaggedFields;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 
 /** A broker's metrics in Prometheus's format, as a tagged field of DescribeLogDirs. */
-@Internal
 public final class MetricsText {
   private static final int TAG = 10_003;
 

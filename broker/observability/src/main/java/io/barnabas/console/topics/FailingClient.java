@@ -2,7 +2,6 @@ package io.barnabas.console.topics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.DescribeProducersRequest;
 import io.barnabas.protocol.message.DescribeProducersResponse;
 import io.barnabas.protocol.primitive.TaggedFields;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
  *
  * @param fault the validation error of the client's latest invalid batch
  */
-@Internal
 public record FailingClient(
     String principal, String clientId, String host, long records, long lastMs, String fault) {
   private static final int TAG = 10_000;

@@ -2,7 +2,6 @@ package io.barnabas.console.topics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.primitive.MessageWriter;
 import io.barnabas.protocol.primitive.RawTaggedField;
@@ -24,7 +23,6 @@ import java.util.Optional;
  * @param problem why delivery is blocked; empty if it is not
  * @param next the earliest records due at or after the requested time, sorted by due time
  */
-@Internal
 public record ScheduleStatus(
     long pending, long overdue, boolean isLoading, String problem, List<Entry> next) {
   public static final int MAX_LISTED = 1_000;

@@ -1,6 +1,5 @@
 package io.barnabas.console.web;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 
@@ -13,7 +12,6 @@ public interface Permit {
   boolean allows(Operation operation, ResourceType type, String name);
 
   /** The resource that a refusal names. For a schedule topic that may be its target. */
-  @Internal
   default String deniedName(Operation operation, ResourceType type, String name) {
     return name;
   }

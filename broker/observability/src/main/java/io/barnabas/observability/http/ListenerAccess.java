@@ -2,7 +2,6 @@ package io.barnabas.observability.http;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.console.figures.AuditEvent;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.acl.ResourceType;
@@ -31,7 +30,6 @@ public interface ListenerAccess {
   boolean isCompacted(String topic);
 
   /** The target of a schedule topic; empty for any other topic. */
-  @Internal
   default String scheduleTarget(String topic) {
     return "";
   }
@@ -48,25 +46,21 @@ public interface ListenerAccess {
    * Returns the offset up to which partition 0 was mirrored from another cluster: {@code
    * Long.MAX_VALUE} until the topic is promoted, and 0 if it was never a mirror.
    */
-  @Internal
   default long mirroredEndOffset(String topic) {
     return 0;
   }
 
   /** How often the topic {@code _schemas} was deleted. */
-  @Internal
   default int schemaDeletions() {
     return 0;
   }
 
   /** The sum of the gaps that the schema registry must leave in its ids. */
-  @Internal
   default int schemaIdGaps() {
     return 0;
   }
 
   /** Whether stored ACLs decide, and do not yet say that {@code _schemas} is the registry's. */
-  @Internal
   default boolean lacksSchemasClaim() {
     return false;
   }
@@ -84,27 +78,23 @@ public interface ListenerAccess {
    * If the listener has authentication plugins, returns the authenticator to use instead of {@link
    * #accepts} and {@link #tokens}.
    */
-  @Internal
   default Optional<PluginLogins> pluginLogins(InetAddress address, Optional<SSLSession> tls) {
     return Optional.empty();
   }
 
   boolean allows(Requester who, Operation operation, ResourceType type, String name);
 
-  @Internal
   default boolean allows(
       Requester who, UserGroups groups, Operation operation, ResourceType type, String name) {
     return allows(who, operation, type, name);
   }
 
   /** The groups of a bearer token that has been verified. */
-  @Internal
   default UserGroups groupsOf(String token) {
     return UserGroups.NONE;
   }
 
   /** Unknown if a plugin may have exchanged the password for a token. */
-  @Internal
   default UserGroups groupsOfPasswordLogin() {
     return UserGroups.NONE;
   }

@@ -1,13 +1,11 @@
 package io.barnabas.observability.http;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Principal;
 import java.util.Optional;
 
 /**
  * Authenticates HTTP callers through a listener's plugins. The methods block, and cache nothing.
  */
-@Internal
 public interface PluginLogins {
   /**
    * An authenticated caller. Plugins recognize the caller by the identity of this principal object.

@@ -1,10 +1,8 @@
 package io.barnabas.observability.logging;
 
-import io.barnabas.environment.Internal;
 import org.slf4j.LoggerFactory;
 
 /** Implemented by an SLF4J logger factory that drops lines instead of waiting for the disk. */
-@Internal
 public interface DroppedLines {
   /**
    * Returns the number of lines dropped from server.log and audit.log since startup. May be called

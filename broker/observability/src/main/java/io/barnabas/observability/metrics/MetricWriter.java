@@ -1,6 +1,5 @@
 package io.barnabas.observability.metrics;
 
-import io.barnabas.environment.Internal;
 import java.util.List;
 
 /**
@@ -21,7 +20,6 @@ public interface MetricWriter {
   void meter(MetricType type, String name, long count, String unit);
 
   /** Writes a meter with labels. A writer that does not support labelled meters ignores it. */
-  @Internal
   default void meter(MetricType type, String name, long count, String unit, List<String> labels) {}
 
   /**
@@ -30,7 +28,6 @@ public interface MetricWriter {
    * @param totalNs the total since startup
    * @param recent the recent fraction, from 0 to 1
    */
-  @Internal
   default void timeShare(MetricType type, String name, long totalNs, double recent) {
     gauge(type, name, recent);
   }

@@ -1,6 +1,5 @@
 package org.apache.kafka.raft;
 
-import io.barnabas.environment.Internal;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.net.InetSocketAddress;
@@ -107,7 +106,6 @@ public final class RaftAccess {
   }
 
   /** Whether the client leads, and has exactly one other voter. */
-  @Internal
   public static boolean leadsOneVoter(KafkaRaftClient<?> client) {
     return client.quorum().isLeader()
         && client.quorum().leaderStateOrThrow().nonLeaderVotersByDescendingFetchOffset().size()

@@ -6,7 +6,6 @@ import io.barnabas.broker.feature.FeatureMetrics;
 import io.barnabas.broker.feature.NodeFeature;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.request.RequestHook;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.log.TopicPartition;
@@ -34,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * Delivers scheduled messages. Nothing else of this module is loaded until the cluster has a
  * schedule topic.
  */
-@Internal
 public final class ScheduleFeature implements NodeFeature {
   private final BrokerConfig config;
   private final NodeServices node;

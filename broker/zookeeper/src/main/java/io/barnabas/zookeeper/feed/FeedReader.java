@@ -2,7 +2,6 @@ package io.barnabas.zookeeper.feed;
 
 import static io.barnabas.environment.task.Stages.outcome;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
@@ -104,7 +103,6 @@ public final class FeedReader {
   }
 
   /** Reads until it is closed, and only from a node of this cluster. */
-  @Internal
   public static FeedReader start(
       Shard shard,
       Transport transport,

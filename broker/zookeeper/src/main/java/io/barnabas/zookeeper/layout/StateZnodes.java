@@ -1,6 +1,5 @@
 package io.barnabas.zookeeper.layout;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
@@ -21,7 +20,6 @@ import org.slf4j.LoggerFactory;
  * The config znodes keep a copy for earlier releases. That copy is used only if an earlier release
  * was the last controller, which leaves a stale epoch in {@link #ROOT}.
  */
-@Internal
 public record StateZnodes(Mirror mirror, ConfigZnodes configs) {
   public static final String ROOT = "/barnabas/state";
 

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.acl;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
 import io.barnabas.protocol.metadata.AccessControlEntryRecord;
@@ -41,7 +40,6 @@ public record Acl(
   }
 
   /** The entry of a CreateAcls request. */
-  @Internal
   public AclCreation toCreation() {
     return new AclCreation()
         .resourceType(resource.type().id())

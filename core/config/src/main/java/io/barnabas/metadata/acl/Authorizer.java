@@ -1,6 +1,5 @@
 package io.barnabas.metadata.acl;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Principal;
 import java.util.Set;
 
@@ -26,7 +25,6 @@ public record Authorizer(Set<String> superUsers, boolean allowsWithoutAcls) {
   }
 
   /** The same for a member of groups. A denial for the user or for any of its groups wins. */
-  @Internal
   public boolean allows(
       Acls acls,
       Requester requester,
@@ -75,7 +73,6 @@ public record Authorizer(Set<String> superUsers, boolean allowsWithoutAcls) {
     return allowsSome(acls, requester, UserGroups.NONE, operation, type);
   }
 
-  @Internal
   public boolean allowsSome(
       Acls acls, Requester requester, UserGroups groups, Operation operation, ResourceType type) {
     return allows(acls, requester, groups, operation, type, SOME_NAME)

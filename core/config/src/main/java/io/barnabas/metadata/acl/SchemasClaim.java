@@ -1,6 +1,5 @@
 package io.barnabas.metadata.acl;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.SchemasTopic;
 
@@ -9,7 +8,6 @@ import io.barnabas.protocol.SchemasTopic;
  * bypasses the subjects' ACLs, so an ACL on all topics then does not allow it. Without the claim,
  * another registry may depend on such an ACL.
  */
-@Internal
 public final class SchemasClaim {
   /**
    * The claim is an ACL that allows nothing. So every node has it, only an administrator can delete

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.acl;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Principal;
 import java.util.Collection;
 import java.util.List;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param isComplete false if the provider omitted groups, in which case the DENY ACLs of all groups
  *     apply
  */
-@Internal
 public record UserGroups(Set<Principal> principals, boolean isComplete) {
   public static final String TYPE = "Group";
   public static final UserGroups NONE = new UserGroups(Set.of(), true);

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.environment.Internal;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -13,7 +12,6 @@ import java.util.TreeMap;
  * The settings of the online backup. Not a Java record, because {@code toString} must not reveal
  * the key.
  */
-@Internal
 public final class BackupConfig {
   private static final String KEY = "remote.backup.key";
   private static final long DAY_MS = 86_400_000;

@@ -1,11 +1,9 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.environment.Internal;
 import java.util.List;
 import java.util.Map;
 
 /** The settings of the controller's balancer. */
-@Internal
 public record BalancerConfig(boolean isEnabled, int intervalMs, int maxMoves) {
   public static final String DRAIN = "balancer.drain.brokers";
   public static final String KNOWN = "balancer.known.brokers";

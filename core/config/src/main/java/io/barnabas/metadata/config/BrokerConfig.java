@@ -1,6 +1,5 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.text.ConfigProviders;
 import io.barnabas.environment.text.UserTextException;
 import io.barnabas.metadata.acl.Authorizer;
@@ -272,24 +271,20 @@ public final class BrokerConfig {
   }
 
   /** The store that {@code remote.storage.url} names; empty where it is not set. */
-  @Internal
   public Optional<ObjectStoreConfig> objectStore() {
     return ObjectStoreConfig.read(values);
   }
 
   /** A bucket is enough, unless Kafka's switch is expressly off. */
-  @Internal
   public boolean canTier() {
     String name = "remote.log.storage.system.enable";
     return objectStore().isPresent() && (layers.text(name) == null || values.booleanOf(name));
   }
 
-  @Internal
   public RemoteLogConfig remoteLog() {
     return RemoteLogConfig.read(values);
   }
 
-  @Internal
   public BackupConfig backup() {
     return new BackupConfig(values, layers());
   }
@@ -413,7 +408,6 @@ public final class BrokerConfig {
   }
 
   /** The most shards, and so worker threads, that the node is to have if its memory allows. */
-  @Internal
   public int numWorkerThreads() {
     return values.find("num.worker.threads") instanceof Integer limit
         ? limit

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.text.UserProperties;
 import io.barnabas.environment.text.UserTextException;
 import java.nio.file.Files;
@@ -22,7 +21,6 @@ public record ConfigFile(Path path, List<String> overrides) {
   }
 
   /** Reads the file with an additional check, whose errors also get a line number. */
-  @Internal
   public BrokerConfig read(HostDefaults host, Consumer<BrokerConfig> check) {
     Map<String, String> properties =
         SecurityFiles.follow(path, PropertiesText.read(path, overrides));

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.text.ConfigProviders;
 import io.barnabas.protocol.NearestName;
 import java.io.BufferedReader;
@@ -88,7 +87,6 @@ public final class ConfigTable {
   }
 
   /** The least segment size, in place of a smaller one that Kafka 3 has allowed (KIP-1030). */
-  @Internal
   public static Optional<String> raised(String name, String value) {
     boolean isTooSmall =
         (name.equals("segment.bytes") || name.equals("log.segment.bytes"))

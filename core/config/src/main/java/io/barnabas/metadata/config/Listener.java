@@ -1,6 +1,5 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.environment.Internal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +39,6 @@ public record Listener(String name, SecurityProtocol protocol, String host, int 
   }
 
   /** Whether the host stands for all interfaces, so that clients can't connect to it. */
-  @Internal
   public static boolean isWildcard(String host) {
     return List.of("", "0.0.0.0", "::").contains(host);
   }

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.environment.Internal;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -10,7 +9,6 @@ import java.util.Optional;
  *
  * @param versions {@code remote.storage.delete.versions}, if it is set
  */
-@Internal
 public record ObjectStoreConfig(
     String url,
     Location location,

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Authorizer;
 import io.barnabas.protocol.Principal;
 import java.util.List;
@@ -8,7 +7,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Warns of listeners at which everybody on the network may do everything. */
-@Internal
 public final class OpenListeners {
   private OpenListeners() {}
 

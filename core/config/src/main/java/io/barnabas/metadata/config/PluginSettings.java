@@ -1,6 +1,5 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.login.SecurityPlugins;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +13,6 @@ import java.util.stream.Stream;
  * The plugins named in a node's properties file, and the settings passed to them. Kafka's built-in
  * classes don't count as plugins.
  */
-@Internal
 public record PluginSettings(BrokerConfig config) {
   public static final String AUTHORIZER = "authorizer.class.name";
   public static final String REPORTERS = "metric.reporters";

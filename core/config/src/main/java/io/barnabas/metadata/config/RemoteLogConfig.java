@@ -1,9 +1,6 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.environment.Internal;
-
 /** A broker's settings for remote storage tasks and reads. */
-@Internal
 public record RemoteLogConfig(
     long taskIntervalMs,
     int fetchMaxWaitMs,

@@ -1,7 +1,5 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.environment.Internal;
-
 /** What followers and leaders of partitions go by. */
 public final class ReplicationConfig {
   private static final String RACK_AWARE =
@@ -38,7 +36,6 @@ public final class ReplicationConfig {
     return values.longOf("replica.move.max.bytes.per.second");
   }
 
-  @Internal
   public BalancerConfig balancer() {
     return BalancerConfig.of(values);
   }

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.environment.Internal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -11,7 +10,6 @@ import java.util.Map;
  * with the settings file, but the configured paths may be relative, or point into an earlier
  * installation.
  */
-@Internal
 public final class SecurityFiles {
   /**
    * The file that marks a container's security folder, and the log directories that it protects. A

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.environment.Internal;
 import java.util.Map;
 
 /** Holds the settings of connections; bytes, milliseconds and counts as the names say. */
@@ -27,7 +26,6 @@ public final class SocketConfig {
   }
 
   /** The largest batch taken from a producer, whatever its topic allows. */
-  @Internal
   public int batchMaxBytes() {
     return Math.min(requestMaxBytes(), values.intOf("max.broker.message.bytes"));
   }

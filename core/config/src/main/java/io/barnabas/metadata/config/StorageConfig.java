@@ -1,6 +1,5 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.environment.Internal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +20,6 @@ public final class StorageConfig {
   }
 
   /** The log directories that take no new partitions (KIP-1066). */
-  @Internal
   public List<Path> cordonedLogDirs() {
     List<String> named = values.listOf("cordoned.log.dirs");
     return logDirs().stream()
@@ -31,7 +29,6 @@ public final class StorageConfig {
   }
 
   /** What is wrong with {@code cordoned.log.dirs}. Only the broker itself knows its directories. */
-  @Internal
   public Optional<String> cordonFault() {
     List<String> named = values.listOf("cordoned.log.dirs");
     return named.equals(List.of("*")) || logDirs().containsAll(named)

@@ -1,10 +1,8 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.environment.Internal;
 import java.util.List;
 
 /** A topic's settings for tiered storage, with derived limits filled in. -1 means no limit. */
-@Internal
 public record TieringConfig(
     boolean isEnabled,
     boolean isCopyDisabled,

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.environment.Internal;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -138,13 +137,11 @@ public final class TopicConfig {
     return compacted;
   }
 
-  @Internal
   public boolean isSchedule() {
     return !values.stringOf("schedule.target").isBlank();
   }
 
   /** Whether the cleaner removes records: by key, or because a schedule topic has finished them. */
-  @Internal
   public boolean isCleaned() {
     return compacted || isSchedule();
   }
@@ -174,7 +171,6 @@ public final class TopicConfig {
     return values.intOf("index.interval.bytes");
   }
 
-  @Internal
   public TieringConfig tiering() {
     return TieringConfig.read(values);
   }

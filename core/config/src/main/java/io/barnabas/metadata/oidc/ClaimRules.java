@@ -1,6 +1,5 @@
 package io.barnabas.metadata.oidc;
 
-import io.barnabas.environment.Internal;
 import java.util.Map;
 import java.util.Set;
 
@@ -10,7 +9,6 @@ import java.util.Set;
  * @param groupsClaim empty to ignore groups
  * @param required the claims that a user must have, each with its accepted values
  */
-@Internal
 public record ClaimRules(
     String userClaim,
     String userPrefix,

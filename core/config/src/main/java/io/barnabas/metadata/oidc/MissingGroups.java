@@ -1,6 +1,5 @@
 package io.barnabas.metadata.oidc;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
@@ -12,7 +11,6 @@ import java.util.Locale;
  * What to do about a token without the groups claim. The token does not show whether its user is in
  * no group, or the provider was not told to send groups. Ordered from lenient to strict.
  */
-@Internal
 public enum MissingGroups {
   /** The user has no groups. */
   IGNORE,

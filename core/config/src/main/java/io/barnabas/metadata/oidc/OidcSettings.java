@@ -1,6 +1,5 @@
 package io.barnabas.metadata.oidc;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.Listener;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
  *
  * @param scopes empty to choose among those that the provider offers
  */
-@Internal
 public record OidcSettings(
     String issuer, String clientId, String clientSecret, List<String> scopes, ClaimRules claims) {
   public static final String PREFIX = "console.oidc.";

@@ -1,10 +1,8 @@
 package io.barnabas.metadata.topic;
 
-import io.barnabas.environment.Internal;
 import java.util.Map;
 
 /** The configs of a schedule topic. */
-@Internal
 public final class ScheduleSettings {
   public static final String TARGET = "schedule.target";
   public static final String PAUSED = "schedule.paused";

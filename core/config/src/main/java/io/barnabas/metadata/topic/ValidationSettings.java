@@ -1,6 +1,5 @@
 package io.barnabas.metadata.topic;
 
-import io.barnabas.environment.Internal;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param keys null if keys are not validated
  * @param values null if values are not validated
  */
-@Internal
 public record ValidationSettings(
     @Nullable Strategy keys, @Nullable Strategy values, boolean onlyReports) {
   public static final String KEYS = "confluent.key.schema.validation";

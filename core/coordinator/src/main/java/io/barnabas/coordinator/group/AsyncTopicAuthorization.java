@@ -1,6 +1,5 @@
 package io.barnabas.coordinator.group;
 
-import io.barnabas.environment.Internal;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -9,7 +8,6 @@ import java.util.function.Predicate;
  * A {@link Requester#seesTopic} whose authorization is asynchronous. The synchronous {@link #test}
  * denies every topic.
  */
-@Internal
 public interface AsyncTopicAuthorization extends Predicate<String> {
   /** Completes on the coordinator's shard with the authorized topics. */
   CompletionStage<Set<String>> among(Set<String> topics);

@@ -3,7 +3,6 @@ package io.barnabas.coordinator.group;
 import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.coordinator.runtime.TrackedMap;
 import io.barnabas.coordinator.runtime.UndoLog;
-import io.barnabas.environment.Internal;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +29,6 @@ public final class Groups {
   }
 
   /** The groups of one class; a copy. */
-  @Internal
   public <G extends Group> List<G> all(Class<G> type) {
     return all().stream().filter(type::isInstance).map(type::cast).toList();
   }

@@ -1,12 +1,9 @@
 package io.barnabas.coordinator.group;
 
-import io.barnabas.environment.Internal;
-
 /**
  * The sender of a heartbeat.
  *
  * @param takesShortInterval whether the interval can safely be shortened, because the client does
  *     not use it as its response timeout
  */
-@Internal
 public record HeartbeatSender(Requester requester, boolean takesShortInterval) {}

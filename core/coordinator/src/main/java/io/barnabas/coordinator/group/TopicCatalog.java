@@ -1,6 +1,5 @@
 package io.barnabas.coordinator.group;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.Collection;
 import java.util.List;
@@ -31,13 +30,11 @@ public interface TopicCatalog {
     Set<String> racks(int partition);
 
     /** Null if it never was a mirror. */
-    @Internal
     default @Nullable Mirror mirror() {
       return null;
     }
 
     /** When a restore brought it back; 0 if none did. */
-    @Internal
     default long restoredMs() {
       return 0;
     }
@@ -57,7 +54,6 @@ public interface TopicCatalog {
    * @param isFollowing whether it takes its source's offsets now
    * @param promotedMs -1 before the promotion
    */
-  @Internal
   record Mirror(String link, boolean isFollowing, long sinceMs, long promotedMs) {}
 
   /** A catalog of these topics. */

@@ -1,7 +1,6 @@
 package io.barnabas.coordinator.runtime;
 
 import io.barnabas.environment.Clock;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.Timers;
 import io.barnabas.environment.task.Supervisor;
@@ -18,7 +17,6 @@ public interface CoordinatorContext {
   Timers timers();
 
   /** For the machine's loops and retries. The runtime ends them when it unloads the machine. */
-  @Internal
   default Tasks tasks() {
     return new Tasks(clock(), timers(), randomness(), new Supervisor(clock()));
   }

@@ -1,6 +1,5 @@
 package io.barnabas.coordinator.runtime;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.TransactionMarker;
@@ -39,7 +38,6 @@ public interface CoordinatorLog {
   }
 
   /** Whether nothing can be committed until another replica or a controller is back. */
-  @Internal
   default boolean lacksReplicas() {
     return false;
   }
@@ -71,7 +69,6 @@ public interface CoordinatorLog {
   CompletionStage<ByteBuffer> read(long offset, int maxBytes);
 
   /** As {@link #read}, with the batches that are written here and not committed yet. */
-  @Internal
   default CompletionStage<ByteBuffer> readUncommitted(long offset, int maxBytes) {
     return read(offset, maxBytes);
   }

@@ -1,7 +1,6 @@
 package io.barnabas.coordinator.runtime;
 
 import io.barnabas.coordinator.ProducerIdentity;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
@@ -199,7 +198,6 @@ public final class CoordinatorRuntime<S extends StateMachine> {
    * As {@link #ask}, for what keeps a member in its group; only a refusal waits for proof. A member
    * of a deposed coordinator can neither fetch nor commit offsets, so it does no harm.
    */
-  @Internal
   public <T> CompletionStage<T> askAsMember(Function<? super S, Decision<T>> question) {
     return unlessDeposed(false, machine -> machine.ask(question, null));
   }

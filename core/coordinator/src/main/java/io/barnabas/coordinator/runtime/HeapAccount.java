@@ -1,6 +1,5 @@
 package io.barnabas.coordinator.runtime;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.StateMemory;
 import java.util.Collection;
 import java.util.function.Function;
@@ -34,7 +33,6 @@ public final class HeapAccount implements LongConsumer {
    * Estimates a group id or transactional id. A long id is also charged for its copy in a list
    * response, which keeps that response below half the accounted size.
    */
-  @Internal
   public static long bytesOfId(String id) {
     long utf8Bytes = 0;
     for (int i = 0; i < id.length(); i++) {

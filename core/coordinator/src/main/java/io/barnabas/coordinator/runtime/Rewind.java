@@ -1,13 +1,11 @@
 package io.barnabas.coordinator.runtime;
 
-import io.barnabas.environment.Internal;
 import java.util.List;
 
 /**
  * Reads a restored coordinator's log, and rewinds any offsets beyond the restored partitions' end
  * offsets.
  */
-@Internal
 public interface Rewind {
   RecordTypes types();
 

@@ -1,7 +1,6 @@
 package io.barnabas.coordinator.runtime;
 
 import io.barnabas.environment.Clock;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -69,7 +68,6 @@ public final class StateBudget {
    * @param failoverFactor maps the number of led partitions to the factor by which a failover may
    *     grow the state
    */
-  @Internal
   public StateBudget(
       String contents,
       StateMemory.Account account,

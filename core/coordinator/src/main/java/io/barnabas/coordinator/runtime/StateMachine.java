@@ -1,7 +1,5 @@
 package io.barnabas.coordinator.runtime;
 
-import io.barnabas.environment.Internal;
-
 /**
  * The state of one partition of a coordinator's topic. Its handlers give a {@link Decision}; only
  * {@link #replay} changes what the records say. All durable state is kept in {@link TrackedMap} and
@@ -23,7 +21,6 @@ public interface StateMachine {
    * Whether it may load the uncommitted end of a log that lacks the replicas to commit it. It then
    * answers reads from records that an election may yet remove, and writes nothing.
    */
-  @Internal
   default boolean loadsUncommittedEnd() {
     return false;
   }

@@ -2,7 +2,6 @@ package io.barnabas.coordinator.transaction;
 
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.Decision;
-import io.barnabas.environment.Internal;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -17,7 +16,6 @@ import java.util.function.Supplier;
  * is completed, so a committing producer can't start its next transaction. Confined to the
  * coordinator's shard.
  */
-@Internal
 public final class CommitHold {
   /** The longest that a commit waits. */
   public static final long MAX_MS = 200;

@@ -6,7 +6,6 @@ import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.RecordOrigin;
 import io.barnabas.coordinator.runtime.StateMachine;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.coordinator.TransactionLogKey;
 import io.barnabas.protocol.coordinator.TransactionLogValue;
@@ -81,7 +80,6 @@ public final class TransactionCoordinator implements StateMachine {
   }
 
   /** As {@link #end}, but the commit of an empty transaction has to be repeated. */
-  @Internal
   public Decision<ProducerIdentity> endAfterRecords(EndRequest request) {
     return confirmedEnds.end(request);
   }
@@ -90,12 +88,10 @@ public final class TransactionCoordinator implements StateMachine {
    * Aborts an open transaction that includes one of some partitions, which have lost records.
    * Answers whether it is to be repeated.
    */
-  @Internal
   public Decision<Boolean> abortOneOf(Set<Participant> truncated) {
     return expirations.abortOneOf(truncated);
   }
 
-  @Internal
   public CommitHold commitHold() {
     return completions.hold();
   }

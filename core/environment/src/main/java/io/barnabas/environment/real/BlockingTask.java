@@ -1,7 +1,6 @@
 package io.barnabas.environment.real;
 
 import io.barnabas.environment.Clock;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Supervisor;
@@ -16,7 +15,6 @@ import java.util.concurrent.locks.LockSupport;
  * Runs periodic blocking work on a dedicated thread, supervised like a shard's {@link Tasks}. The
  * task survives any failure, and {@link ProcessTasks} reports it if it keeps failing or hangs.
  */
-@Internal
 public final class BlockingTask implements AutoCloseable {
   private final Clock clock = new SystemClock();
   private final TimerQueue timers = new TimerQueue(clock);

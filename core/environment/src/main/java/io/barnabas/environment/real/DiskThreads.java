@@ -7,7 +7,6 @@ import io.barnabas.environment.Disk;
 import io.barnabas.environment.DiskScheduler;
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.DiskWait;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
@@ -85,7 +84,6 @@ public final class DiskThreads implements AutoCloseable {
   }
 
   /** Starts the threads of each log directory; {@code count} is {@code num.io.threads}. */
-  @Internal
   public static DiskThreads of(
       Volume volume, int count, int shards, List<Path> logDirs, Path metadataDir) {
     Map<Path, Counts> counts = new LinkedHashMap<>();

@@ -1,6 +1,5 @@
 package io.barnabas.environment.real;
 
-import io.barnabas.environment.Internal;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -13,7 +12,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.concurrent.locks.LockSupport;
 
 /** Handles the file semantics in which Windows differs from Linux and macOS. All calls block. */
-@Internal
 public final class FileRules {
   /** False on Windows. */
   static final boolean ARE_POSIX =

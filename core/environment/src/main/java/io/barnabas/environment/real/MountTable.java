@@ -5,7 +5,6 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume.Mount;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +28,6 @@ import java.util.stream.Stream;
  * @param devices the folder {@code /dev}
  * @param notes files that list the folders that have been used on a scratch disk
  */
-@Internal
 public record MountTable(Path wanted, Path mounted, Path devices, List<Path> notes) {
   /** The user's home outlasts an upgrade, but not every service user has a home. */
   public static final MountTable OF_MACHINE =

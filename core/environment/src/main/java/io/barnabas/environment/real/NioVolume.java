@@ -3,7 +3,6 @@ package io.barnabas.environment.real;
 import io.barnabas.environment.DiskMeter;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.FileLockedException;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.Entry;
 import io.barnabas.environment.Volume.OpenMode;
@@ -63,7 +62,6 @@ public final class NioVolume implements Volume {
    * @param syncs false if the files need not outlive the operating system, as in a test. They still
    *     outlive a killed process.
    */
-  @Internal
   public NioVolume(long maxDescriptors, long directIoBytes, boolean syncs) {
     descriptors = new DescriptorCache(maxDescriptors);
     aligned = new AlignedBuffer(directIoBytes);
@@ -71,7 +69,6 @@ public final class NioVolume implements Volume {
     this.syncs = syncs;
   }
 
-  @Internal
   @Override
   public void runAll(List<? extends DiskWork<?>> parts) throws IOException {
     if (parts.size() > 1) {
@@ -150,7 +147,6 @@ public final class NioVolume implements Volume {
     return channel.truncate(0);
   }
 
-  @Internal
   @Override
   public <T> T metered(DiskMeter meter, DiskWork<T> work) throws IOException {
     DiskMeter outer = ThreadMeter.get();
@@ -162,7 +158,6 @@ public final class NioVolume implements Volume {
     }
   }
 
-  @Internal
   @Override
   public DiskMeter meter() {
     return ThreadMeter.get();

@@ -2,7 +2,6 @@ package io.barnabas.environment.real;
 
 import io.barnabas.environment.DiskMeter;
 import io.barnabas.environment.FileCache;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.Owners;
 import io.barnabas.environment.Volume;
@@ -84,7 +83,6 @@ public final class NioVolumeFile implements VolumeFile {
      * As {@link FileChannel#transferTo}. On Windows that would map the file, and so make a
      * concurrent truncation or deletion fail.
      */
-    @Internal
     public long transferTo(long position, long sizeBytes, WritableByteChannel target)
         throws IOException {
       if (FileRules.ARE_POSIX) {

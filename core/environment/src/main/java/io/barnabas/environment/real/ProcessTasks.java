@@ -1,6 +1,5 @@
 package io.barnabas.environment.real;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Supervisor;
 import io.barnabas.environment.task.Supervisor.Trouble;
@@ -15,7 +14,6 @@ import java.util.concurrent.TimeUnit;
  * Reports failing background tasks and defects, for metrics, alerts and the doctor command.
  * JVM-wide, like {@link Defects}. Thread-safe, and never waits for a shard.
  */
-@Internal
 public final class ProcessTasks {
   /** How long after its last occurrence a defect still raises an alert and counts as a fault. */
   public static final long RECENT_SECONDS = 600;

@@ -1,7 +1,6 @@
 package io.barnabas.environment.real;
 
 import io.barnabas.environment.Clock;
-import io.barnabas.environment.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +18,6 @@ public final class SystemClock implements Clock {
   }
 
   /** Linux counts sleep in its uptime. */
-  @Internal
   @Override
   public long suspendedMs() {
     try {

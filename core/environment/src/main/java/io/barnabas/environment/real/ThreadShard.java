@@ -2,7 +2,6 @@ package io.barnabas.environment.real;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Disk;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers;
@@ -91,7 +90,6 @@ public final class ThreadShard implements Shard, AutoCloseable {
     Threads.joinUninterrupted(thread);
   }
 
-  @Internal
   @Override
   public Supervisor supervisor() {
     return supervisor;

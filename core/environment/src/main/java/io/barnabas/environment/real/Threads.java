@@ -1,9 +1,6 @@
 package io.barnabas.environment.real;
 
-import io.barnabas.environment.Internal;
-
 /** Waiting for threads to end. */
-@Internal
 public final class Threads {
   private Threads() {}
 

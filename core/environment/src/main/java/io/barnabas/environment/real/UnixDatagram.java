@@ -7,7 +7,6 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.environment.Internal;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -15,7 +14,6 @@ import java.lang.invoke.MethodHandle;
 import org.jspecify.annotations.Nullable;
 
 /** Sends a datagram to a Unix socket on Linux. The JDK's Unix sockets are only streams. */
-@Internal
 public final class UnixDatagram {
   private static final short AF_UNIX = 1;
   private static final int DATAGRAM_CLOSE_ON_EXEC = 0x80002;

@@ -3,7 +3,6 @@ package io.barnabas.environment.real;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Defects;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -16,7 +15,6 @@ import org.slf4j.LoggerFactory;
  * Runs an action at a fixed period while armed. The thread waits on a Linux timerfd, so arming and
  * disarming do not wake it; no JDK timer guarantees that. Thread-safe.
  */
-@Internal
 public final class Watchdog implements AutoCloseable {
   /** The polling interval when no timerfd is available. */
   private static final long FALLBACK_PERIOD_NS = 10_000_000;

@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
 
 import io.barnabas.environment.Clock;
-import io.barnabas.environment.Internal;
 
 /**
  * The rule for acting against a broker, disk or connection sooner than Kafka would. Confined to one
@@ -20,7 +19,6 @@ import io.barnabas.environment.Internal;
  * <p>The controller adds the last part of the rule in {@code Elections.canSpare}: no early verdict
  * takes a partition below its minimum.
  */
-@Internal
 public final class EarlyVerdict {
   /** A judge whose own timer is this late may have missed what it waits for. */
   public static final long LATE_JUDGE_MS = 500;

@@ -1,12 +1,10 @@
 package io.barnabas.environment.text;
 
-import io.barnabas.environment.Internal;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 
 /** A service that runs config providers written for Kafka. Not available in the client library. */
-@Internal
 public interface ProviderPlugins {
   /**
    * Opens a provider, reads the values, and closes the provider. Blocking.

@@ -1,9 +1,6 @@
 package io.barnabas.environment.text;
 
-import io.barnabas.environment.Internal;
-
 /** Quotes a value as a single shell argument, for example in a command for the user to paste. */
-@Internal
 public final class ShellWord {
   private ShellWord() {}
 

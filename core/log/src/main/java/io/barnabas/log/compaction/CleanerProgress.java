@@ -1,7 +1,5 @@
 package io.barnabas.log.compaction;
 
-import io.barnabas.environment.Internal;
-
 /** Remembers how far a log's compaction has come, for as long as the log is open. */
 public final class CleanerProgress {
   private long cleanedOffset;
@@ -26,7 +24,6 @@ public final class CleanerProgress {
   }
 
   /** Whether damage was found, so that it is of no use to try again. */
-  @Internal
   public boolean isUncleanable() {
     return uncleanable;
   }

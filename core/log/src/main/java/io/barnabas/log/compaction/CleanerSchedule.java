@@ -1,7 +1,6 @@
 package io.barnabas.log.compaction;
 
 import io.barnabas.environment.DiskWait;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
@@ -49,7 +48,6 @@ public final class CleanerSchedule {
   }
 
   /** A schedule with a lane for each log directory. */
-  @Internal
   public CleanerSchedule(
       Shard shard,
       CleanerPool pool,

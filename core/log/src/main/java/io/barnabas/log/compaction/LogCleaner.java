@@ -2,7 +2,6 @@ package io.barnabas.log.compaction;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
@@ -55,7 +54,6 @@ public final class LogCleaner {
   }
 
   /** Given a source, it cleans schedule partitions too: by their summaries, and not by key. */
-  @Internal
   public LogCleaner(
       LogState state,
       SegmentSwap swap,
@@ -70,7 +68,6 @@ public final class LogCleaner {
   }
 
   /** The reads and syncs that the search for a summary needs. */
-  @Internal
   public interface Source {
     /** Reads at least one batch, if the range has any. */
     CompletionStage<ByteBuffer> read(long offset, long endOffset);

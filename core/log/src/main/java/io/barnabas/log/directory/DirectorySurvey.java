@@ -1,6 +1,5 @@
 package io.barnabas.log.directory;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.Mount;
 import io.barnabas.environment.text.ShellWord;
@@ -26,7 +25,6 @@ import java.util.stream.Stream;
  * them. An unmounted disk looks like a new disk, so the evidence comes from the other folders. Both
  * the broker and the format tool use {@link #verdict}.
  */
-@Internal
 public final class DirectorySurvey {
   public static final int ANY_NODE = -1;
   public static final String METADATA_FOLDER = "__cluster_metadata-0";

@@ -1,6 +1,5 @@
 package io.barnabas.log.directory;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.LogException;
 import io.barnabas.log.journal.StaleJournal;
@@ -18,7 +17,6 @@ import org.slf4j.LoggerFactory;
  * file is assumed to have won. Without evidence of an earlier pass no file counts as stale, so an
  * operator can put files back. Blocking.
  */
-@Internal
 public final class EarlierCopy {
   private static final Logger LOG = LoggerFactory.getLogger(EarlierCopy.class);
 

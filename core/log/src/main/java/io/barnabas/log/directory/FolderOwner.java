@@ -1,6 +1,5 @@
 package io.barnabas.log.directory;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.LogIdentity;
@@ -18,7 +17,6 @@ import org.slf4j.LoggerFactory;
  * proves nothing: topic names are reused, and on macOS and Windows {@code Orders-0} leads to {@code
  * orders-0}. Blocking.
  */
-@Internal
 public record FolderOwner(Volume volume, LogIdentity log) {
   /** The log's path leads to another topic's folder. That folder is not corrupt. */
   public static final class ForeignFolderException extends IOException {

@@ -2,7 +2,6 @@ package io.barnabas.log.directory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.DataLoss;
 import io.barnabas.protocol.primitive.Uuid;
@@ -15,7 +14,6 @@ import java.util.regex.Pattern;
  * Records which broker run last used a log directory. A restored backup or reverted snapshot is
  * self-consistent, so nothing else in the directory shows that it is stale. Blocking.
  */
-@Internal
 public record IncarnationFile(Path directory) {
   private static final Pattern CONTENT = Pattern.compile("(-?\\d{1,18}) (\\S+)\n");
 

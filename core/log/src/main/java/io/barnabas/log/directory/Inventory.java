@@ -2,7 +2,6 @@ package io.barnabas.log.directory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LocalTier;
@@ -34,7 +33,6 @@ import org.slf4j.LoggerFactory;
  * its snapshot; {@code 120=4711t} if it has a transaction index too; {@code 135} for a snapshot;
  * {@code r} for the remote log's checkpoint. The first line describes the log directory itself.
  */
-@Internal
 public final class Inventory {
   private static final Logger LOG = LoggerFactory.getLogger(Inventory.class);
   static final String FILE_NAME = "inventory";

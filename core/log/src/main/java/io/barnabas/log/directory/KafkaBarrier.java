@@ -1,6 +1,5 @@
 package io.barnabas.log.directory;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.LocalTier;
 import java.io.IOException;
@@ -14,7 +13,6 @@ import org.slf4j.LoggerFactory;
  * the journal or in the bucket. Kafka refuses to start beside a folder that is not a partition's,
  * and prints its name. Blocking.
  */
-@Internal
 public record KafkaBarrier(Path directory) {
   public static final String NAME = "run-barnabas-rollback-before-starting-kafka";
 

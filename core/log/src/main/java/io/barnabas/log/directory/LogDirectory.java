@@ -2,7 +2,6 @@ package io.barnabas.log.directory;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
@@ -95,7 +94,6 @@ public final class LogDirectory {
   }
 
   /** Whether names that differ only in case lead to the same file here. */
-  @Internal
   public boolean ignoresCase() {
     return content.ignoresCase();
   }
@@ -115,7 +113,6 @@ public final class LogDirectory {
   }
 
   /** The folders of partitions as they are now. */
-  @Internal
   public CompletionStage<List<PartitionFolder>> listPartitionFolders() {
     return lane.submit(volume -> DirectoryContent.listFolders(volume, path));
   }
@@ -126,14 +123,12 @@ public final class LogDirectory {
   }
 
   /** Whether a partition's folder is left from an earlier copy: the last shutdown had none here. */
-  @Internal
   public boolean isStale(TopicPartition partition) {
     return content.wasCleared()
         && !checkpoint(CheckpointFile.RECOVERY_POINT).containsKey(partition);
   }
 
   /** Notes that a broker hosts the logs from now on. Never fails for the disk's sake. */
-  @Internal
   public CompletionStage<Void> beginRun(UUID id) {
     // Written even without entries, so that its absence is a loss.
     CompletionStage<Void> starts =
@@ -190,7 +185,6 @@ public final class LogDirectory {
    *
    * @param changes not to be used afterwards; a negative offset removes its entry
    */
-  @Internal
   public CompletionStage<Void> update(CheckpointFile file, Map<TopicPartition, Long> changes) {
     return rewrite(
         file,
@@ -238,13 +232,11 @@ public final class LogDirectory {
   }
 
   /** Takes the partitions' folders for the inventory of {@link #markCleanShutdown}. */
-  @Internal
   public void noteClosed(List<Inventory.Folder> folders) {
     closed = folders;
   }
 
   /** Leaves the {@link KafkaBarrier} in place at {@link #markCleanShutdown}. */
-  @Internal
   public void keepKafkaOut() {
     keepsKafkaOut = true;
   }

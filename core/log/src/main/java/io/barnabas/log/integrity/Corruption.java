@@ -1,6 +1,5 @@
 package io.barnabas.log.integrity;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.segment.SegmentPaths;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -8,7 +7,6 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** What is wrong with a log's files. Code branches on the type; the text is for the operator. */
-@Internal
 public sealed interface Corruption {
   String text();
 

@@ -1,6 +1,5 @@
 package io.barnabas.log.integrity;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -56,7 +55,6 @@ public record EpochCheckpoint(Volume volume, Path folder) {
    * offsets. On a full disk the checkpoint is deleted instead, since it can be rebuilt from the
    * batches.
    */
-  @Internal
   public void writeOrDelete(LeaderEpochs epochs) throws IOException {
     try {
       write(epochs);
@@ -79,7 +77,6 @@ public record EpochCheckpoint(Volume volume, Path folder) {
    * Prepends the epochs of earlier batches to the known epochs. The checkpoint is trimmed before
    * segments are deleted, so a crash can leave records that it does not cover.
    */
-  @Internal
   public LeaderEpochs complete(
       List<LeaderEpochs.Entry> known, List<Segment> segments, long logStartOffset)
       throws IOException {
@@ -125,7 +122,6 @@ public record EpochCheckpoint(Volume volume, Path folder) {
    * Checks the boundaries of the latest epoch against the batches, because replicas truncate by
    * them. The scrub checks the other epochs.
    */
-  @Internal
   public Optional<Corruption> mismatch(
       LeaderEpochs epochs, List<Segment> segments, long logEndOffset) throws IOException {
     List<LeaderEpochs.Entry> entries = epochs.entries();
@@ -162,7 +158,6 @@ public record EpochCheckpoint(Volume volume, Path folder) {
    * otherwise returns 0. The checkpoint has no checksum, so it is not trusted to delete whole
    * segments.
    */
-  @Internal
   public long startInFirstSegment() throws IOException {
     List<LeaderEpochs.Entry> entries = read().entries();
     long start = entries.isEmpty() ? 0 : entries.getFirst().startOffset();

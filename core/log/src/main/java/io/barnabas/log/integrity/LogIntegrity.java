@@ -1,6 +1,5 @@
 package io.barnabas.log.integrity;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogException;
 import io.barnabas.log.MalformedFileException;
@@ -16,7 +15,6 @@ public interface LogIntegrity {
   void report(Throwable failure);
 
   /** Rebuilds the indexes of a sealed segment in the background. Never fails. */
-  @Internal
   default CompletionStage<Void> rebuildIndexes(Segment sealed) {
     return Stages.done();
   }
@@ -33,7 +31,6 @@ public interface LogIntegrity {
   /**
    * Whether another replica may still repair the corruption, in which case readers should retry.
    */
-  @Internal
   default boolean awaitsRepair() {
     return isReplaceable();
   }

@@ -2,7 +2,6 @@ package io.barnabas.log.integrity;
 
 import static io.barnabas.environment.task.Stages.outcome;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.Volume;
@@ -100,7 +99,6 @@ public final class LogScrub {
    * Repairs a sealed segment's indexes. The write is serialized with compaction and retention,
    * which may remove the segment. Never fails.
    */
-  @Internal
   public CompletionStage<Void> mendIndexes(Lane lane, Segment sealed, boolean isKnownCorrupt) {
     IndexCheck check =
         new IndexCheck(

@@ -1,6 +1,5 @@
 package io.barnabas.log.integrity;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.MalformedFileException;
@@ -75,7 +74,6 @@ public final class MissingSegments {
   }
 
   /** Writes the marker file for a missing segment, and returns its text. */
-  @Internal
   public static String note(Volume volume, Path folder, long offset) throws IOException {
     String finding = folder + FINDING_START + offset + FINDING_END;
     volume.replace(folder.resolve(FILE_NAME), StandardCharsets.UTF_8.encode(finding));
@@ -88,7 +86,6 @@ public final class MissingSegments {
    * @param epochs the content of the leader epoch checkpoint, which is trimmed before retention
    *     deletes a segment
    */
-  @Internal
   public static Optional<Corruption> locate(
       Volume volume, Path folder, List<Volume.Entry> entries, StartPoint start, LeaderEpochs epochs)
       throws IOException {
@@ -122,7 +119,6 @@ public final class MissingSegments {
   }
 
   /** Durably deletes the marker file, once the segments are restored or given up. */
-  @Internal
   public static void forget(Volume volume, Path folder) throws IOException {
     volume.delete(folder.resolve(FILE_NAME));
     volume.syncDirectory(folder);

@@ -1,6 +1,5 @@
 package io.barnabas.log.integrity;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.FileChange;
@@ -45,7 +44,6 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
    * Durably moves an earlier copy's stale files out of a log's folder. If they are all producer
    * snapshots, they are deleted instead, since snapshots can be rebuilt from the segments.
    */
-  @Internal
   public static void setAsideStale(Volume volume, Path folder, List<String> names)
       throws IOException {
     if (names.stream().allMatch(it -> it.endsWith(SegmentPaths.PRODUCER_SNAPSHOT))) {
@@ -96,7 +94,6 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
    *
    * @param ownFromOffset the first offset whose record the leader lacks
    */
-  @Internal
   public void shrink(Volume volume, long ownFromOffset, long roomBytes) throws IOException {
     if (!volume.exists(folder())) {
       return;
@@ -117,7 +114,6 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
   }
 
   /** Keeps a copy of one segment's file, if there is room for it. */
-  @Internal
   public void copy(Volume volume, long baseOffset, long roomBytes) throws IOException {
     try (VolumeFile from =
         volume.open(new SegmentPaths(log.folder(), baseOffset).log(), Volume.OpenMode.READ)) {

@@ -4,7 +4,6 @@ import static io.barnabas.environment.task.Stages.outcome;
 
 import io.barnabas.environment.FileCache;
 import io.barnabas.environment.FileSlice;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
@@ -43,14 +42,12 @@ public final class ReadCheck {
   }
 
   /** Sets a task to run on the log's shard after a slice passes verification. */
-  @Internal
   public ReadCheck then(Runnable task) {
     onIntact = task;
     return this;
   }
 
   /** For housekeeping, whose next range would otherwise be loaded with a consumer's priority. */
-  @Internal
   public ReadCheck withoutReadAhead() {
     onIntact = null;
     return this;
@@ -75,7 +72,6 @@ public final class ReadCheck {
    * Verifies a slice, and records the intact range in the file's {@link FileCache}. A batch is
    * always verified whole, even if the slice has only part of it. Blocking.
    */
-  @Internal
   public SegmentCheck.Result run(Volume volume, FileSlice slice) throws IOException {
     VolumeFile file = slice.file();
     FileCache cache = file.cache();

@@ -2,7 +2,6 @@ package io.barnabas.log.integrity;
 
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.DiskWait;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
@@ -54,7 +53,6 @@ public final class Scrubber {
   private long minPauseMs;
 
   /** The logs of one shard, which are listed and read on that shard. */
-  @Internal
   public record ShardLogs(Shard shard, Supplier<List<PartitionLog>> logs) {}
 
   /**
@@ -72,7 +70,6 @@ public final class Scrubber {
    *
    * @param bytesPerSecond must be positive
    */
-  @Internal
   public Scrubber(
       Shard home, Tasks tasks, long bytesPerSecond, long maxRestMs, List<ShardLogs> shards) {
     this.home = home;

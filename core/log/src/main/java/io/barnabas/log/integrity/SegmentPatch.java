@@ -1,6 +1,5 @@
 package io.barnabas.log.integrity;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -23,7 +22,6 @@ import java.util.TreeMap;
  * offsets and leader epochs have identical bytes, so they overwrite the segment in place. This
  * needs no space for a second copy, and an interrupted pass does no further harm. Blocking.
  */
-@Internal
 public final class SegmentPatch {
   private final Path folder;
   private final Range range;

@@ -1,6 +1,5 @@
 package io.barnabas.log.integrity;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.LogIdentity;
@@ -23,7 +22,6 @@ import java.util.regex.Pattern;
  * name of an empty marker file records the truncation until it is finished, and each step is safe
  * to repeat after a crash. Blocking.
  */
-@Internal
 public record TailTruncation(LogIdentity log, long timeMs, long offset, Rest rest) {
   private static final Pattern MARKER =
       Pattern.compile("pending-cut-(\\d{1,18})-(\\d{1,18})-(PREFIX|EMPTY|LOST)");

@@ -4,7 +4,6 @@ import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.Disk;
 import io.barnabas.environment.DiskScheduler;
 import io.barnabas.environment.DiskWork;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.DataLoss;
@@ -110,7 +109,6 @@ public final class Journal {
   }
 
   /** Whether the journal is at its bound. Subscribers are told when this changes. */
-  @Internal
   public boolean isFull() {
     return bound.isFull();
   }
@@ -119,7 +117,6 @@ public final class Journal {
    * Notes that the caller's shard has flushed every log that it can flush, for the files up to a
    * sequence number. What no subscriber could flush is compacted when the journal grows.
    */
-  @Internal
   public void noteFlushed(Shard caller, long upToSequence) {
     Stages.watch(lane.submit(caller, new JournalRequest.Flushed(caller.index(), upToSequence)));
   }
@@ -141,13 +138,11 @@ public final class Journal {
   }
 
   /** Whether the start has found anything of a log. */
-  @Internal
   public boolean wasFound(JournalKey key) {
     return recovered.keys().contains(key);
   }
 
   /** The logs of which the start has found appends. */
-  @Internal
   public List<JournalKey> keysWithAppends() {
     return recovered.keys().stream().filter(it -> !recovered.of(it).appends().isEmpty()).toList();
   }
@@ -180,7 +175,6 @@ public final class Journal {
    * Makes batches durable in their segment, in the directory's next round. A sync mark has to
    * follow.
    */
-  @Internal
   public CompletionStage<Void> bypass(Shard caller, SegmentRounds.Append append) {
     return rounds
         .submit(caller, append)

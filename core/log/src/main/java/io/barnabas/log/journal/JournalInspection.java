@@ -1,6 +1,5 @@
 package io.barnabas.log.journal;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.Entry;
 import io.barnabas.environment.Volume.OpenMode;
@@ -68,7 +67,6 @@ public final class JournalInspection {
   }
 
   /** What {@link #appendsOf} finds, in the form that a recovery takes. */
-  @Internal
   public RecoveredLog logOf(Path directory, JournalKey key) throws IOException {
     RecoveredEntries entries = new RecoveredEntries();
     entries.noteGapsAreCovered();

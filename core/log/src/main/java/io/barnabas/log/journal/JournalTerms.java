@@ -1,7 +1,5 @@
 package io.barnabas.log.journal;
 
-import io.barnabas.environment.Internal;
-
 /**
  * The size of a journal.
  *
@@ -23,7 +21,6 @@ public record JournalTerms(long fileBytes, int fileCount, long bypassBytes) {
   }
 
   /** The size of all files as long as logs keep up. */
-  @Internal
   public long usualBytes() {
     return Math.min(fileBytes, Long.MAX_VALUE / fileCount) * fileCount;
   }

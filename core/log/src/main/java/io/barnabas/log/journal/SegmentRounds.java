@@ -4,7 +4,6 @@ import io.barnabas.environment.CommitWork;
 import io.barnabas.environment.DiskScheduler;
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.DiskWork;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * The first sync commits the file system's own journal for all of them. A failure affects only the
  * appends to its file.
  */
-@Internal
 public final class SegmentRounds
     implements CommitWork<SegmentRounds.Append, Optional<IOException>> {
   /** So many pieces may be at the device at once. Commits queue behind them. */

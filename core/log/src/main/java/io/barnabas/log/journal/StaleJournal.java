@@ -1,6 +1,5 @@
 package io.barnabas.log.journal;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +13,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Renames the journal files that an earlier copy has left, so that none is replayed. Blocking. */
-@Internal
 public final class StaleJournal {
   private static final Logger LOG = LoggerFactory.getLogger(StaleJournal.class);
 

@@ -1,6 +1,5 @@
 package io.barnabas.log.producer;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.LogException;
 import io.barnabas.record.EndTransactionMarker;
@@ -52,7 +51,6 @@ public final class ProducerStates {
   }
 
   /** Frees the states that were kept at leader changes, which {@link #heapBytes} does not count. */
-  @Internal
   public void forgetElections() {
     atElections.clear();
   }
@@ -272,7 +270,6 @@ public final class ProducerStates {
     return !state.isInTransaction() && state.producerId() != RecordBatch.REGISTRY_PRODUCER_ID;
   }
 
-  @Internal
   public int openTransactionCount() {
     return transactions.openCount();
   }

@@ -1,6 +1,5 @@
 package io.barnabas.log.read;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -193,7 +192,6 @@ public record TimeLookup(List<Candidate> candidates, long firstOffset) {
   }
 
   /** The first record of one batch that is at or after a time. */
-  @Internal
   public Optional<TimestampedOffset> search(RecordBatch batch, long timestampMs) {
     int epoch = batch.partitionLeaderEpoch();
     try (RecordScanner record = LegacyMessages.scanAnyFormat(batch, Long.MAX_VALUE)) {

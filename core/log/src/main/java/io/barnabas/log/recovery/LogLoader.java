@@ -1,6 +1,5 @@
 package io.barnabas.log.recovery;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.ReserveFile;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
@@ -262,7 +261,6 @@ public final class LogLoader {
   }
 
   /** The {@link LoadedLog#corruption} of the last load, with its type. */
-  @Internal
   public Optional<Corruption> damage() {
     return damage;
   }

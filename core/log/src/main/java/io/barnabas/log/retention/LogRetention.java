@@ -1,6 +1,5 @@
 package io.barnabas.log.retention;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.LogConfig;
@@ -45,7 +44,6 @@ public final class LogRetention {
   }
 
   /** Where the log would begin under other limits. */
-  @Internal
   public CompletionStage<OptionalLong> newStartOffset(LogConfig.Retention limits) {
     return newStartOffset(limits, false);
   }
@@ -54,7 +52,6 @@ public final class LogRetention {
    * The same for the local part of a tiered log, whose records stay readable. A segment with a
    * record from the future ages with its file (KAFKA-20609).
    */
-  @Internal
   public CompletionStage<OptionalLong> newLocalStartOffset(LogConfig.Retention limits) {
     return newStartOffset(limits, true);
   }

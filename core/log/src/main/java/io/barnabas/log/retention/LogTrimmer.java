@@ -1,6 +1,5 @@
 package io.barnabas.log.retention;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.task.Stages;
@@ -44,7 +43,6 @@ public final class LogTrimmer {
     this(state, queue, appender, deletion, () -> 0);
   }
 
-  @Internal
   public LogTrimmer(
       LogState state,
       WriteQueue queue,
@@ -83,7 +81,6 @@ public final class LogTrimmer {
   }
 
   /** Rolls as {@link #rollBefore} does; returns whether a trim to that offset changes anything. */
-  @Internal
   public boolean prepare(long startOffset) {
     rollBefore(startOffset);
     boolean hasBelow = !state.segments().floor(startOffset).equals(state.segments().first());
@@ -92,7 +89,6 @@ public final class LogTrimmer {
   }
 
   /** Completes when the log's files have followed the current log start offset. */
-  @Internal
   public CompletionStage<Void> lastTrim() {
     return lastTrim;
   }

@@ -1,6 +1,5 @@
 package io.barnabas.log.segment;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.MalformedFileException;
@@ -67,7 +66,6 @@ public final class BatchScanner {
   }
 
   /** Goes on with the same file after it was opened again, and keeps what it has read ahead. */
-  @Internal
   public void resume(VolumeFile reopened) {
     file = reopened;
   }

@@ -1,6 +1,5 @@
 package io.barnabas.log.segment;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.integrity.Corruption;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +17,6 @@ public final class DamagedSegmentException extends IOException implements Corrup
     this.file = file;
   }
 
-  @Internal
   @Override
   public Corruption corruption() {
     return Corruption.of(file, String.valueOf(getMessage()));

@@ -1,6 +1,5 @@
 package io.barnabas.log.segment;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -19,7 +18,6 @@ import org.slf4j.LoggerFactory;
  *
  * @param sample selects which entries of a large index are checked
  */
-@Internal
 public record IndexCheck(SegmentPaths paths, int intervalBytes, long sample) {
   private static final Logger LOG = LoggerFactory.getLogger(IndexCheck.class);
   private static final int PROBES = 32;

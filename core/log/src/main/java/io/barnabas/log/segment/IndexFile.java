@@ -1,6 +1,5 @@
 package io.barnabas.log.segment;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -48,7 +47,6 @@ public final class IndexFile implements Closeable {
   }
 
   /** The same in an open file, without waiting for the device; -1 if that would be needed. */
-  @Internal
   public static int cachedFloorPosition(
       VolumeFile file, SegmentPaths paths, int maxEntries, long offset) throws IOException {
     IndexFile index = new IndexFile(file, OffsetIndex.ENTRY_BYTES);

@@ -1,6 +1,5 @@
 package io.barnabas.log.segment;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -31,7 +30,6 @@ public record IndexTail(
   }
 
   /** Whether the files end with these entries already. */
-  @Internal
   public boolean isWritten(Volume volume, SegmentPaths paths) throws IOException {
     return endsWith(volume, paths.offsetIndex(), offsetsPosition, offsets)
         && endsWith(volume, paths.timeIndex(), timesPosition, times);

@@ -1,6 +1,5 @@
 package io.barnabas.log.segment;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,7 +37,6 @@ public record LogFolder(
   }
 
   /** Inspects a folder that was listed just now. */
-  @Internal
   public static LogFolder inspect(Volume volume, Path path, List<Volume.Entry> listed)
       throws IOException {
     List<Volume.Entry> entries = completeSwaps(volume, path, listed) ? volume.list(path) : listed;

@@ -1,7 +1,6 @@
 package io.barnabas.log.segment;
 
 import io.barnabas.environment.DiskMeter;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.VolumeFile;
 import java.io.IOException;
 
@@ -9,7 +8,6 @@ import java.io.IOException;
  * Loads a file into the page cache in small pieces, just ahead of its reader. Kernel read-ahead
  * would load megabytes at once and delay commits. Blocking.
  */
-@Internal
 public final class PageCachePrefetch {
   private static final int PIECE_BYTES = DiskMeter.REQUEST_BYTES;
 

@@ -1,6 +1,5 @@
 package io.barnabas.log.segment;
 
-import io.barnabas.environment.Internal;
 import java.util.Arrays;
 
 /**
@@ -61,7 +60,6 @@ public final class RecentBatches {
   }
 
   /** The offset behind the last batch that ends by a position, or {@link #UNKNOWN}. */
-  @Internal
   public long offsetAt(long position) {
     int number = count;
     while (number > 0 && position(number) > position) {

@@ -1,6 +1,5 @@
 package io.barnabas.log.segment;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.VolumeFile;
 import java.io.IOException;
 import java.util.function.IntConsumer;
@@ -90,7 +89,6 @@ public final class Segment {
   }
 
   /** Replaces who is told how many bytes have come into the tail, before they are written. */
-  @Internal
   public void watchTail(IntConsumer watcher) {
     tailWatcher = watcher;
   }
@@ -109,12 +107,10 @@ public final class Segment {
   }
 
   /** Whether its files were found to be older than this time. Only a sealed one is ever noted. */
-  @Internal
   public boolean isKnownOlderThan(long timeMs) {
     return olderThanMs <= timeMs;
   }
 
-  @Internal
   public void noteOlderThan(long timeMs) {
     olderThanMs = Math.min(olderThanMs, timeMs);
   }
@@ -137,13 +133,11 @@ public final class Segment {
   }
 
   /** The offset index's file if it is open. */
-  @Internal
   public @Nullable VolumeFile indexFile() {
     return indexFile;
   }
 
   /** Takes over a reference to that file, and keeps it for as long as the log file. */
-  @Internal
   public void keepIndex(@Nullable VolumeFile opened) {
     if (indexFile == null && file != null) {
       indexFile = opened;
@@ -153,7 +147,6 @@ public final class Segment {
   }
 
   /** The log file as it was opened for the first write that no flush has taken on; else null. */
-  @Internal
   public @Nullable VolumeFile unsynced() {
     return unsynced;
   }
@@ -161,7 +154,6 @@ public final class Segment {
   /**
    * Takes over a file that was written to. The first stays open, to hear of a failed write-back.
    */
-  @Internal
   public void keepUnsynced(VolumeFile written) {
     if (unsynced == null && !retired) {
       unsynced = written;
@@ -171,7 +163,6 @@ public final class Segment {
   }
 
   /** Hands {@link #unsynced} over to a flush. */
-  @Internal
   public @Nullable VolumeFile takeUnsynced() {
     VolumeFile taken = unsynced;
     unsynced = null;
@@ -180,13 +171,11 @@ public final class Segment {
   }
 
   /** The flush that took {@link #unsynced} has ended. */
-  @Internal
   public void noteSyncEnded() {
     syncsUnderWay--;
   }
 
   /** Whether bad bytes in the file may be a failed write-back, which the journal makes good. */
-  @Internal
   public boolean awaitsSync() {
     return unsynced != null || syncsUnderWay > 0;
   }

@@ -1,6 +1,5 @@
 package io.barnabas.log.segment;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -200,7 +199,6 @@ public final class SegmentInspection {
   }
 
   /** The offset of the first batch. After compaction, the segment's base offset may be lower. */
-  @Internal
   public long firstOffset() throws IOException {
     try (VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
       RecordBatch first = new BatchScanner(log, 0, log.size()).next();

@@ -1,6 +1,5 @@
 package io.barnabas.log.segment;
 
-import io.barnabas.environment.Internal;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
@@ -40,7 +39,6 @@ public record SegmentPaths(Path folder, long baseOffset) {
    * An empty file that says the segment has a transaction index. No pattern that matches the index
    * and its checksum, such as {@code *.txn*}, is likely to match it too. Kafka ignores it.
    */
-  @Internal
   public Path abortMark() {
     return of(ABORT_MARK);
   }

@@ -1,6 +1,5 @@
 package io.barnabas.log.segment;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.AbortedTransaction;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -160,7 +159,6 @@ public final class Segments {
   }
 
   /** Puts segments in the place of neighbours. Both lists start at the same base offset. */
-  @Internal
   public void replace(List<Segment> old, List<Segment> replacing) {
     int first = floorIndex(replacing.getFirst().baseOffset());
     all.subList(first, first + old.size()).clear();

@@ -1,6 +1,5 @@
 package io.barnabas.log.segment;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -41,7 +40,6 @@ public record SwapFiles(SegmentPaths target) {
   }
 
   /** The files of another segment of the same log. */
-  @Internal
   public SwapFiles at(long baseOffset) {
     return new SwapFiles(new SegmentPaths(target.folder(), baseOffset));
   }
@@ -69,7 +67,6 @@ public record SwapFiles(SegmentPaths target) {
   }
 
   /** As {@link #swap(Volume, List)}, with a second cleaned segment that starts at an offset. */
-  @Internal
   public List<Path> swap(Volume volume, List<SegmentPaths> replaced, long secondBase)
       throws IOException {
     Map<Boolean, List<SegmentPaths>> isSecond =

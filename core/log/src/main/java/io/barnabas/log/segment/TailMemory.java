@@ -1,6 +1,5 @@
 package io.barnabas.log.segment;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.LogException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -74,7 +73,6 @@ public final class TailMemory {
   /**
    * Memory that keeps {@code bytes}, and takes up to {@code burstBytes} while tails are written.
    */
-  @Internal
   public static TailMemory withBursts(long bytes, long burstBytes) {
     return new TailMemory(bytes, burstBytes, PIECE_BYTES);
   }
@@ -112,7 +110,6 @@ public final class TailMemory {
   }
 
   /** Whether {@link #reserve} would complete at once. */
-  @Internal
   public boolean hasRoomFor(long bytes) {
     return waiting.isEmpty() && hasRoom(blocksFor(bytes));
   }
@@ -140,7 +137,6 @@ public final class TailMemory {
   }
 
   /** Whether all of a tail is to go to its file as soon as it is committed. */
-  @Internal
   public boolean needsBack(@Nullable SegmentTail tail) {
     return isShort() || (burstBlocks() > 0 && asked.containsKey(tail));
   }
@@ -167,7 +163,6 @@ public final class TailMemory {
   }
 
   /** Has up to so many tails written, the quietest first. Returns whether more may be waiting. */
-  @Internal
   public boolean sweep(int maxTails) {
     List<SegmentTail> all = new ArrayList<>(asked.keySet());
     all.addAll(tails);
@@ -182,7 +177,6 @@ public final class TailMemory {
    * Drops what is in the files, down to an eighth of this memory. Later appends reuse those blocks,
    * so a light load never fills the memory with records that the page cache has too.
    */
-  @Internal
   public void trim() {
     dropDownTo(keptBlocks / 8);
   }

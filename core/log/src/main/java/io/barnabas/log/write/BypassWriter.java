@@ -3,7 +3,6 @@ package io.barnabas.log.write;
 import static io.barnabas.environment.task.Stages.outcome;
 
 import io.barnabas.environment.DiskUse;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
@@ -245,7 +244,6 @@ public final class BypassWriter implements LogWriter {
         && (isInRounds || group.sizeBytes() >= journaled.bypassBytes());
   }
 
-  @Internal
   @Override
   public int maxUnderWay() {
     return isInRounds ? MAX_GROUPS_IN_ROUNDS : LogWriter.super.maxUnderWay();

@@ -1,6 +1,5 @@
 package io.barnabas.log.write;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.LogState;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +74,6 @@ public final class ChosenWriter implements LogWriter {
     return writerOf(group) == last && last.mayFollow(group);
   }
 
-  @Internal
   @Override
   public int maxUnderWay() {
     return last.maxUnderWay();

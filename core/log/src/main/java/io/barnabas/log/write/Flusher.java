@@ -3,7 +3,6 @@ package io.barnabas.log.write;
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.DiskScheduler;
 import io.barnabas.environment.DiskUse;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Timers;
 import io.barnabas.environment.Volume;
@@ -129,14 +128,12 @@ public final class Flusher {
   }
 
   /** As {@link #flush}, but gives way to commits until something has to wait for it. */
-  @Internal
   public CompletionStage<Void> flushInBackground() {
     long written = state.writtenOffset();
     return source.prepare().thenCompose(_ -> flushTo(written, false));
   }
 
   /** Writes back the last bytes of a log without a journal, in a turn of the given class. */
-  @Internal
   public CompletionStage<Void> writeBackEnd(DiskUse use, long sizeBytes) {
     Segment active = state.segments().active();
     var range =
@@ -208,7 +205,6 @@ public final class Flusher {
    * Hurries the flushes that have come to their syncs, and completes when they have ended. Never
    * fails.
    */
-  @Internal
   public CompletionStage<Void> idle() {
     hurriedFlush = flushCount;
     if (waitingTurn != null) {
@@ -218,7 +214,6 @@ public final class Flusher {
   }
 
   /** Has the next flush read back what a recovery has written: its files were closed since. */
-  @Internal
   public void noteRecovered() {
     recoveredOffset = state.writtenOffset();
   }

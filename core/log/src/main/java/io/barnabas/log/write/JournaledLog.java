@@ -2,7 +2,6 @@ package io.barnabas.log.write;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.journal.Journal;
@@ -87,19 +86,16 @@ public final class JournaledLog {
   }
 
   /** Whether the log's flush was due before the journal began its newest file. */
-  @Internal
   public boolean isLate() {
     return oldestKept() < owner.dueSequence();
   }
 
   /** Whether the journal has to grow unless this log is flushed now. */
-  @Internal
   public boolean isOverdue() {
     return oldestKept() <= owner.lastSequence() - journal.terms().fileCount() + 1;
   }
 
   /** Whether the journal is at its bound, so that appends wait for {@link #room}. */
-  @Internal
   public boolean isFull() {
     return owner.isFull();
   }
@@ -238,7 +234,6 @@ public final class JournaledLog {
    * A flush that ends later releases nothing: the entries under this key may be a new log's by
    * then.
    */
-  @Internal
   public void end() {
     hasEnded = true;
   }

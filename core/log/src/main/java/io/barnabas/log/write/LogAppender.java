@@ -1,6 +1,5 @@
 package io.barnabas.log.write;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Volume.OpenMode;
@@ -99,7 +98,6 @@ public final class LogAppender {
     return appendOfClient(batches, leaderEpoch, verification, null);
   }
 
-  @Internal
   public CompletionStage<AppendResult> appendOfClient(
       ByteBuffer batches,
       int leaderEpoch,

@@ -1,6 +1,5 @@
 package io.barnabas.log.write;
 
-import io.barnabas.environment.Internal;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -18,7 +17,6 @@ public interface LogWriter {
   boolean mayFollow(WriteStep.Group group);
 
   /** How many writes may be under way. More would be smaller, and not done sooner. */
-  @Internal
   default int maxUnderWay() {
     return 3;
   }

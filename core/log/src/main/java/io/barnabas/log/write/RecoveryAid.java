@@ -1,6 +1,5 @@
 package io.barnabas.log.write;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.FileChange;
@@ -49,7 +48,6 @@ public final class RecoveryAid {
    *
    * @param isLimited whether flushes lag, so that their requests count
    */
-  @Internal
   public Optional<Supplier<FileChange>> next(boolean isLimited) {
     Segment active = state.segments().active();
     SegmentIndex index = active.index();

@@ -2,7 +2,6 @@ package io.barnabas.log.write;
 
 import static io.barnabas.environment.task.Stages.outcome;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
@@ -111,7 +110,6 @@ public final class ShardJournal {
   }
 
   /** As {@link #recovered}, for any thread. The result follows the journal's compactions. */
-  @Internal
   public static Supplier<RecoveredLog> recovering(
       @Nullable ShardJournal used, LogIdentity identity, StartPoint start) {
     if (used == null || start.cleanShutdown() || used.settled.contains(key(identity))) {
@@ -207,7 +205,6 @@ public final class ShardJournal {
   }
 
   /** As {@link #forgetFound}, but fails if the journal can't be written. */
-  @Internal
   public CompletionStage<Void> forgetDurably(LogIdentity identity) {
     settle(identity);
     return journal.forget(shard, key(identity)).thenAccept(_ -> {});

@@ -2,7 +2,6 @@ package io.barnabas.log.write;
 
 import static io.barnabas.environment.task.Stages.outcome;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
@@ -42,7 +41,6 @@ public final class TailWriter {
   /**
    * @param onFailure told when the file could not be written
    */
-  @Internal
   public TailWriter(
       TailMemory memory, Lane lane, @Nullable Flusher flusher, Consumer<Throwable> onFailure) {
     this.writeBack = flusher == null ? null : flusher.writeBack();

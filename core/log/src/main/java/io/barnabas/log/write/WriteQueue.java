@@ -1,6 +1,5 @@
 package io.barnabas.log.write;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
@@ -191,7 +190,6 @@ public final class WriteQueue {
   }
 
   /** As {@link #changingInTurn}, but later appends do not wait for it. Only one may be pending. */
-  @Internal
   public CompletionStage<Void> changingAside(Supplier<FileChange> work) {
     Aside added = new Aside(work);
     aside = added;
@@ -200,7 +198,6 @@ public final class WriteQueue {
   }
 
   /** Completes when no written append has passed an unfinished change. Waits for no append. */
-  @Internal
   public CompletionStage<Void> asideEnded() {
     return aside != null && aside.step != null && aside.groupsAhead <= 0
         ? aside.done

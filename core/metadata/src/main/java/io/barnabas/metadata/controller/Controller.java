@@ -3,7 +3,6 @@ package io.barnabas.metadata.controller;
 import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
@@ -84,7 +83,6 @@ public final class Controller implements ControllerLink {
   }
 
   /** A controller whose new topics and config changes a policy may refuse. */
-  @Internal
   public Controller(
       Shard shard,
       MetadataStore store,
@@ -192,7 +190,6 @@ public final class Controller implements ControllerLink {
   }
 
   /** The rules for elections on the current image. */
-  @Internal
   public Elections elections() {
     return new Elections(handler.broker(), image);
   }
@@ -219,7 +216,6 @@ public final class Controller implements ControllerLink {
   }
 
   /** Whether a command that is submitted now is decided on {@link #image} as it is. */
-  @Internal
   public boolean isIdle() {
     return !committing && waiting.isEmpty();
   }
@@ -268,7 +264,6 @@ public final class Controller implements ControllerLink {
   }
 
   /** Submits past the policy, which is there to judge clients and not the controller's upkeep. */
-  @Internal
   public <R> CompletionStage<R> submitUnreviewed(Command<R> command) {
     return enqueue(command, new PolicyReview(Optional.empty(), 0));
   }

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
@@ -8,7 +7,6 @@ import io.barnabas.metadata.image.TextSizes.Kind;
 import java.util.Map;
 
 /** Reports how close the cluster is to the limits that this node enforces as controller. */
-@Internal
 public final class ControllerLimits {
   private ControllerLimits() {}
 

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.ClusterImage;
 import java.util.concurrent.CompletionStage;
 
@@ -25,7 +24,6 @@ public interface ControllerLink {
   <R> CompletionStage<R> submit(Command<R> command);
 
   /** The disk of this node's metadata log has stalled, and the other nodes' disks work. */
-  @Internal
   default void onDiskStalled() {}
 
   /** Takes no more commands. */

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -19,7 +18,6 @@ import java.util.OptionalInt;
  * It is an AlterPartition command, so it skips a partition that has changed meanwhile. It never
  * leaves the controller's process.
  */
-@Internal
 public final class Demotion {
   // Recognized by identity, so that no request from the wire can pass for a demotion.
   private static final RawTaggedField SHRINK = mark();

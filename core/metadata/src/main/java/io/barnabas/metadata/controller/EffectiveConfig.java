@@ -1,6 +1,5 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.image.ClusterImage;
@@ -23,7 +22,6 @@ public final class EffectiveConfig {
   }
 
   /** A topic's configs, above those of the broker. */
-  @Internal
   public static TopicConfig ofTopic(BrokerConfig statics, ClusterImage image, String topic) {
     return TopicConfig.resolve(
         of(statics, image).layers(), image.configs(ConfigResource.ofTopic(topic)));

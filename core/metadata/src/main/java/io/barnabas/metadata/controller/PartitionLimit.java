@@ -1,6 +1,5 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.StateMemory;
@@ -61,7 +60,6 @@ public final class PartitionLimit {
   }
 
   /** Returns the estimated heap per replica. */
-  @Internal
   public static int replicaBytes(BrokerConfig config) {
     return config.backup().isEnabled() ? BACKED_UP_REPLICA_BYTES : REPLICA_BYTES;
   }
@@ -77,7 +75,6 @@ public final class PartitionLimit {
   }
 
   /** Returns how many replicas fit in a broker's budget, assuming no other state. */
-  @Internal
   public static long heldBy(ResourceBudget budget, BrokerConfig config) {
     return heldBy(new StateMemory(budget), replicaBytes(config));
   }

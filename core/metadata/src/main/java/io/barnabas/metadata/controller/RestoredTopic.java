@@ -1,6 +1,5 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
@@ -18,7 +17,6 @@ import java.util.Optional;
  *
  * @param epoch higher than every leader epoch and partition epoch that the topic has had
  */
-@Internal
 public record RestoredTopic(Uuid id, int epoch) {
   /** Far above any tag that Kafka will assign. */
   private static final int TAG = 10_000;

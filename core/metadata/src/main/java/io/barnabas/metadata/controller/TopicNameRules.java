@@ -1,6 +1,5 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.CoordinatorTopics;
@@ -33,7 +32,6 @@ public final class TopicNameRules {
   }
 
   /** Whether Windows refuses the folders of a topic with this name. */
-  @Internal
   public static boolean isDeviceName(String name) {
     return DEVICE.matcher(name).lookingAt();
   }

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.election;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
@@ -116,7 +115,6 @@ public final class Elections {
    *
    * @param isFit which of the others count
    */
-  @Internal
   public boolean canSpare(
       TopicImage topic, int number, int broker, IntPredicate isFit, Remainder remainder) {
     ReplicaSet replicas = topic.partitions().get(number).replicaSet();

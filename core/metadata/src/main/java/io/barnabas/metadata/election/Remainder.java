@@ -1,9 +1,6 @@
 package io.barnabas.metadata.election;
 
-import io.barnabas.environment.Internal;
-
 /** How many replicas must stay in sync if one leaves the ISR before Kafka would remove it. */
-@Internal
 public enum Remainder {
   /**
    * The minimum, but at least two, so that one failure does not take the partition offline. For a

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.image;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.metadata.ConfigRecord;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +12,6 @@ import java.util.Map;
  * @param sequence increases while the cluster runs, which distinguishes it from old copies of its
  *     disks
  */
-@Internal
 public record BucketClaim(String ownerId, long generation, long sequence) {
   public static final String OWNER_ID = "remote.storage.owner.id";
   public static final String GENERATION = "remote.storage.owner.generation";

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.image;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Acls;
 import io.barnabas.metadata.quota.Quotas;
 import io.barnabas.metadata.token.DelegationToken;
@@ -102,7 +101,6 @@ public final class ClusterImage {
   }
 
   /** Whether a broker has the lowest id in service, and so does what only one of them should. */
-  @Internal
   public boolean isFirstInService(int brokerId) {
     return brokers().values().stream()
         .filter(BrokerRegistration::isInService)
@@ -132,18 +130,15 @@ public final class ClusterImage {
   /**
    * The entries of the {@link ClusterState}. It stays the same object while that does not change.
    */
-  @Internal
   public PMap<ConfigResource, PSortedMap<String, String>> state() {
     return state;
   }
 
-  @Internal
   public Map<String, String> state(ConfigResource resource) {
     return state.getOrDefault(resource, TreePMap.empty());
   }
 
   /** All that a resource's config records hold: its settings, and its state. */
-  @Internal
   public Map<String, String> storedConfigs(ConfigResource resource) {
     return configs.getOrDefault(resource, TreePMap.empty()).plusAll(state(resource));
   }

@@ -4,7 +4,6 @@ import static io.barnabas.metadata.image.StateFormat.INT;
 import static io.barnabas.metadata.image.StateFormat.LONG;
 import static io.barnabas.metadata.image.StateFormat.TEXT;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BalancerConfig;
 import io.barnabas.metadata.config.ConfigTable;
 import io.barnabas.metadata.store.MetadataStoreException;
@@ -20,7 +19,6 @@ import java.util.TreeSet;
  * and Barnabas release preserves, but the image keeps it separate from the configs. To add an
  * entry, define a {@link StateKey} whose name starts with {@link #PREFIX}.
  */
-@Internal
 public final class ClusterState {
   public static final String PREFIX = "barnabas.state.";
 

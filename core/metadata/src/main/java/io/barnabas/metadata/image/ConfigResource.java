@@ -1,6 +1,5 @@
 package io.barnabas.metadata.image;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.ConfigRecord;
 import java.util.ArrayList;
@@ -33,7 +32,6 @@ public record ConfigResource(Type type, String name) implements Comparable<Confi
   }
 
   /** The records that lead from some configs of this resource to others, in a new list. */
-  @Internal
   public List<Message> changes(Map<String, String> current, Map<String, String> wanted) {
     Set<String> names = new TreeSet<>(current.keySet());
     names.addAll(wanted.keySet());
@@ -47,7 +45,6 @@ public record ConfigResource(Type type, String name) implements Comparable<Confi
   }
 
   /** The record that sets a config, or removes it for null. */
-  @Internal
   public ConfigRecord record(String key, @Nullable String value) {
     return new ConfigRecord().resourceType(type.id()).resourceName(name).name(key).value(value);
   }

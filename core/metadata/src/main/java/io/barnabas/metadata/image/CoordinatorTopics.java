@@ -1,10 +1,8 @@
 package io.barnabas.metadata.image;
 
-import io.barnabas.environment.Internal;
 import java.util.Set;
 
 /** Kafka's internal topics, in which the group, transaction and share coordinators keep state. */
-@Internal
 public final class CoordinatorTopics {
   public static final String OFFSETS = "__consumer_offsets";
   public static final String TRANSACTIONS = "__transaction_state";

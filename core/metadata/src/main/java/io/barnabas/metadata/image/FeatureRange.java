@@ -1,6 +1,5 @@
 package io.barnabas.metadata.image;
 
-import io.barnabas.environment.Internal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,23 +23,19 @@ public record FeatureRange(String name, short lowest, short highest) {
   }
 
   /** Nodes that can mirror register with it. A single node finalizes it while it has a link. */
-  @Internal
   public static FeatureRange mirroring() {
     return new FeatureRange("barnabas.mirroring", (short) 0, (short) 1);
   }
 
   /** Nodes that match a token's groups against ACLs register with it. */
-  @Internal
   public static FeatureRange groupAcls() {
     return new FeatureRange("barnabas.group.acls", (short) 0, (short) 1);
   }
 
-  @Internal
   public static FeatureRange schemaValidation() {
     return new FeatureRange("barnabas.schema.validation", (short) 0, (short) 1);
   }
 
-  @Internal
   public static FeatureRange scheduling() {
     return new FeatureRange("barnabas.scheduling", (short) 0, (short) 1);
   }
@@ -48,19 +43,16 @@ public record FeatureRange(String name, short lowest, short highest) {
   /**
    * Nodes register with it if they know what 0.6.0 added to schedule topics, such as ids by key.
    */
-  @Internal
   public static FeatureRange schedulingByKey() {
     return new FeatureRange("barnabas.scheduling.by.key", (short) 0, (short) 1);
   }
 
   /** A broker registers with it if file names ignore case in one of its log directories. */
-  @Internal
   public static FeatureRange caseInsensitiveFiles() {
     return new FeatureRange("barnabas.case.insensitive.files", (short) 0, (short) 1);
   }
 
   /** A broker on Windows registers with it, where a file can't be named after a device. */
-  @Internal
   public static FeatureRange reservedFileNames() {
     return new FeatureRange("barnabas.reserved.file.names", (short) 0, (short) 1);
   }

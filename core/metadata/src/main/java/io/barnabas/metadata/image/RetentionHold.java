@@ -1,6 +1,5 @@
 package io.barnabas.metadata.image;
 
-import io.barnabas.environment.Internal;
 import java.util.Map;
 
 /**
@@ -9,7 +8,6 @@ import java.util.Map;
  * @param restoredBytes the size of the largest restored partition
  * @param limits the topic's retention overrides at the time of the restore
  */
-@Internal
 public record RetentionHold(long restoredMs, long restoredBytes, String limits) {
   private static final long MIN_MS = 86_400_000;
   private static final long SLACK_BYTES = 64 << 20;

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.image;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.SchemasTopic;
 import io.barnabas.protocol.metadata.ConfigRecord;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * elsewhere may still use the lost ids. The cluster state has the sum of all gaps, and the registry
  * stores in {@code _schemas} how much of that sum it has skipped.
  */
-@Internal
 public final class SchemaIdGaps {
   /** A broker registers with this feature when it starts on a copy of its files. */
   public static final FeatureRange COPIED_FILES =

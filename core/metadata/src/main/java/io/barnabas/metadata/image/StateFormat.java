@@ -2,7 +2,6 @@ package io.barnabas.metadata.image;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.store.MetadataStoreException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param words the number of space-separated words that the value takes as a record field
  * @param fallback the default, which is not stored; null if the value is required
  */
-@Internal
 public record StateFormat<T>(
     Function<String, T> reader, Function<T, String> writer, int words, @Nullable T fallback) {
 

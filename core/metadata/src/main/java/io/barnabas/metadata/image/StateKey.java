@@ -1,6 +1,5 @@
 package io.barnabas.metadata.image;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
@@ -14,7 +13,6 @@ import java.util.TreeMap;
  * Reads and writes one {@link ClusterState} entry, or a family of entries with this name as their
  * prefix.
  */
-@Internal
 public record StateKey<T>(String name, StateFormat<T> format) {
 
   /** Reads a cluster-wide entry. */

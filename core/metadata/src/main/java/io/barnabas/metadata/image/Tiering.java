@@ -1,6 +1,5 @@
 package io.barnabas.metadata.image;
 
-import io.barnabas.environment.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -9,7 +8,6 @@ import java.util.stream.Stream;
  * Distinguishes topics tiered by Barnabas from topics tiered by Apache Kafka, which uses another
  * format.
  */
-@Internal
 public record Tiering(ClusterImage image) {
   /**
    * Registered by brokers that support tiering, and by controllers that can reject brokers without

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.image;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.Collection;
 import java.util.Locale;
@@ -58,7 +57,6 @@ public final class TopicsImage {
   }
 
   /** A partition by its topic's name, null where there is none. */
-  @Internal
   public @Nullable PartitionImage findPartition(String name, int number) {
     TopicImage topic = find(name);
     return topic == null ? null : topic.partition(number);
@@ -87,7 +85,6 @@ public final class TopicsImage {
   }
 
   /** The names of the topics that equal this name if case is ignored. */
-  @Internal
   public Stream<String> spellingsOf(String name) {
     String lower = name.toLowerCase(Locale.ROOT);
     return Stream.concat(

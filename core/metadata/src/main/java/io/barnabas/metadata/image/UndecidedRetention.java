@@ -1,6 +1,5 @@
 package io.barnabas.metadata.image;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Message;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +9,6 @@ import java.util.Optional;
  * Marks a topic that got unlimited retention in a takeover, until the operator chooses its
  * retention. Stored in the topic's {@link ClusterState}.
  */
-@Internal
 public final class UndecidedRetention {
   private static final String KEY = ClusterState.PREFIX + "retention.undecided";
   private static final String RETENTION = "retention.ms";

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.placement;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.placement.Placement.Host;
 import io.barnabas.metadata.placement.Placement.Part;
 import io.barnabas.metadata.placement.ReplicaSpread.Place;
@@ -48,7 +47,6 @@ public final class Balance {
    * @param moves in the order in which they are best made
    * @param obstacles why a leaving broker keeps replicas or a partition stays in too few racks
    */
-  @Internal
   public record Plan(List<Move> moves, List<String> obstacles) {}
 
   private Balance(Layout layout, int maxCopies) {
@@ -71,7 +69,6 @@ public final class Balance {
     return plan(new Layout(brokers, Set.of(), leaving, partitions, roomBytes)).moves();
   }
 
-  @Internal
   public static Plan plan(Layout layout) {
     Balance balance = new Balance(layout, Integer.MAX_VALUE);
     balance.meetHardGoals();
@@ -83,7 +80,6 @@ public final class Balance {
    * The next few moves for the hard goals, then from all others to the newcomers. Replicas go one
    * way only, so repeated steps end however the load changes.
    */
-  @Internal
   public static Plan step(Layout layout, Set<Integer> newcomers, int maxCopies) {
     Balance balance = new Balance(layout, maxCopies);
     balance.meetHardGoals();

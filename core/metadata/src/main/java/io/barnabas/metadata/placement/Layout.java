@@ -1,6 +1,5 @@
 package io.barnabas.metadata.placement;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.placement.ReplicaSpread.Place;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,6 @@ import java.util.Set;
  * @param leaving the brokers to drain
  * @param roomBytes each broker's free space, if known; negative if the broker is cordoned
  */
-@Internal
 public record Layout(
     List<Place> brokers,
     Set<Integer> down,

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.placement;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.placement.ReplicaSpread.Place;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,7 +12,6 @@ import java.util.Set;
  * Racks of brokers that are down still count. A broker without a known rack counts as a distinct
  * rack.
  */
-@Internal
 public final class RackGoal {
   private final Map<Integer, String> racks = new HashMap<>();
   private final int rackCount;

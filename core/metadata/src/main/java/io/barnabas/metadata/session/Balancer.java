@@ -3,7 +3,6 @@ package io.barnabas.metadata.session;
 import static io.barnabas.environment.task.Stages.outcome;
 
 import io.barnabas.environment.DiskUse;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
@@ -38,7 +37,6 @@ import org.slf4j.LoggerFactory;
  * rack placement. Sets no throttle, because brokers limit incoming replicas themselves. Confined to
  * the controller's shard.
  */
-@Internal
 public final class Balancer {
   private static final Logger log = LoggerFactory.getLogger(Balancer.class);
 

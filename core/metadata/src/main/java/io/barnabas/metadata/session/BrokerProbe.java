@@ -2,7 +2,6 @@ package io.barnabas.metadata.session;
 
 import static io.barnabas.environment.task.Stages.outcome;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Stages;
@@ -58,7 +57,6 @@ public final class BrokerProbe {
   }
 
   /** What a probe has found. A broker that is silent, or whose name is unknown, is UNKNOWN. */
-  @Internal
   public enum Result {
     ALIVE,
     GONE,
@@ -70,7 +68,6 @@ public final class BrokerProbe {
     return probe(broker).thenApply(result -> result == Result.ALIVE);
   }
 
-  @Internal
   public CompletionStage<Result> probe(BrokerRegistration broker) {
     return probe(broker, MAX_TRIES);
   }

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.session;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.EarlyVerdict;
@@ -305,7 +304,6 @@ public final class BrokerSessions {
   }
 
   /** Whether a broker is in service, but should not be given the leadership of an ISR now. */
-  @Internal
   public boolean suspects(int broker, List<Integer> isr) {
     return judge.suspects(broker, isr);
   }

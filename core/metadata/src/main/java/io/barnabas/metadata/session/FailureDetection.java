@@ -1,6 +1,5 @@
 package io.barnabas.metadata.session;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.FeatureRange;
@@ -44,7 +43,6 @@ public record FailureDetection(BrokerConfig config) {
    * Whether this broker tells the controller which brokers it can't reach. With a long fetch wait
    * it would notice that too late, and a configured lag time is to hold.
    */
-  @Internal
   public boolean reportsPeers() {
     return agrees()
         && isLeftToUs("replica.lag.time.max.ms")

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.session;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.primitive.RawTaggedField;
 import io.barnabas.protocol.primitive.TaggedFields;
@@ -17,7 +16,6 @@ import java.util.function.Predicate;
  * that still runs can lose such records, so their leaders get Kafka's timeouts. The set is a Bloom
  * filter of fixed size, and travels in a tagged field of BrokerHeartbeat.
  */
-@Internal
 public final class LeaderAckedTopics {
   private static final int TAG = 10_001;
   private static final int BITS = 4_096;

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.session;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
@@ -75,7 +74,6 @@ public final class LeaderBalance {
    *
    * @param isSuspect whether a broker is not to lead an ISR now
    */
-  @Internal
   public static LeaderBalance start(
       Shard shard,
       Controller controller,

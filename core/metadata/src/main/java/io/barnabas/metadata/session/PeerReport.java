@@ -1,6 +1,5 @@
 package io.barnabas.metadata.session;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.primitive.RawTaggedField;
 import java.nio.ByteBuffer;
@@ -12,7 +11,6 @@ import java.util.TreeSet;
  * A tagged field of BrokerHeartbeat with the brokers that the sender can't reach. Kafka and
  * releases before 0.7.0 neither send nor read it.
  */
-@Internal
 public record PeerReport(Set<Integer> unreachable) {
   private static final int TAG = 10_000;
 

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.store;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.store.FileNames.SnapshotId;
@@ -87,7 +86,6 @@ public final class KafkaMetadataLog {
   }
 
   /** As {@link #read}, for a log under any name. */
-  @Internal
   public static KafkaMetadataLog readFolder(Volume volume, Path folder) throws IOException {
     Path state = folder.resolve(QuorumState.FILE_NAME);
     QuorumState quorum =
@@ -150,7 +148,6 @@ public final class KafkaMetadataLog {
   }
 
   /** Returns an empty folder for the log that {@link #swap} puts in place. */
-  @Internal
   public static Path prepare(Volume volume, Path logDir) throws IOException {
     Path prepared = logDir.resolve(NEW_FOLDER);
     volume.deleteRecursively(prepared);
@@ -159,7 +156,6 @@ public final class KafkaMetadataLog {
   }
 
   /** Puts the prepared log in the place of the present one, which is renamed to {@code kept}. */
-  @Internal
   public static void swap(Volume volume, Path logDir, Path kept) throws IOException {
     volume.syncDirectory(logDir);
     volume.move(logDir.resolve(FileNames.FOLDER), kept);
@@ -168,7 +164,6 @@ public final class KafkaMetadataLog {
   }
 
   /** Makes a prepared log count as one of Kafka's, so that the next start here is a takeover. */
-  @Internal
   public static void markAsKafkas(Volume volume, Path folder, int nodeId, int epoch)
       throws IOException {
     volume.delete(folder.resolve(LogEndCheckpoint.FILE_NAME));
@@ -179,25 +174,21 @@ public final class KafkaMetadataLog {
   /**
    * Whether a node of ours has written the log in a folder, even if Kafka was started on it since.
    */
-  @Internal
   public static boolean wasOurs(Volume volume, Path folder) throws IOException {
     return volume.exists(folder.resolve(LogEndCheckpoint.FILE_NAME));
   }
 
   /** Makes a single node's own log ours again, after Kafka has failed to start on it. */
-  @Internal
   public static void dropElection(Volume volume, Path logDir) throws IOException {
     volume.delete(logDir.resolve(FileNames.FOLDER).resolve(QuorumState.FILE_NAME));
   }
 
   /** Whether the log that the first takeover kept is still there. Lists no folder. */
-  @Internal
   public static boolean isKeptIn(Volume volume, Path logDir) throws IOException {
     return volume.exists(logDir.resolve(KEPT_FOLDER));
   }
 
   /** The logs that takeovers have kept, the latest last. */
-  @Internal
   public static List<Path> keptIn(Volume volume, Path logDir) throws IOException {
     return volume.list(logDir).stream()
         .map(Volume.Entry::name)

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.store;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -52,7 +51,6 @@ public interface MetadataStore {
   }
 
   /** Whether a node is among the quorum's voters, also by a change that is not committed yet. */
-  @Internal
   default boolean isVoter(int nodeId) {
     return false;
   }

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.store;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import java.net.InetSocketAddress;
@@ -44,13 +43,11 @@ public interface SharedStore extends MetadataStore {
   }
 
   /** Gives up leadership, if this node has it and others can take over. Needs no disk. */
-  @Internal
   default void resign() {}
 
   /**
    * Called when {@link #leader} is unknown or does not respond. A store that can't follow elections
    * now, because of its disk, then asks the other nodes.
    */
-  @Internal
   default void lookForLeader() {}
 }

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.takeover;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.controller.RecordTransactions;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
@@ -58,7 +57,6 @@ public final class KafkaImage {
   /**
    * The reverse of {@link #takenOver}: a single node's image for a Kafka with these feature levels.
    */
-  @Internal
   public static ClusterImage rolledBack(ClusterImage own, int nodeId, Map<String, Short> levels) {
     List<FeatureLevelRecord> features =
         levels.entrySet().stream()

@@ -4,7 +4,6 @@ import static io.barnabas.metadata.takeover.Finding.Weight.KEPT;
 import static io.barnabas.metadata.takeover.Finding.Weight.LEFT_BEHIND;
 import static io.barnabas.metadata.takeover.Finding.Weight.REFUSED;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Acl;
 import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.metadata.controller.node.TopicFeatureRules;
@@ -33,7 +32,6 @@ import java.util.stream.Stream;
  * Finds what Apache Kafka would not serve as this cluster does. What would lose records or grant
  * access is refused.
  */
-@Internal
 public final class RollbackReview {
   private static final int NAMED = 10;
   private static final Pattern OWN_CONFIG =

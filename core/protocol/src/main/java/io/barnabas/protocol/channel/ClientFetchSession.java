@@ -1,6 +1,5 @@
 package io.barnabas.protocol.channel;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchRequest.FetchPartition;
 import io.barnabas.protocol.message.FetchRequest.FetchTopic;
@@ -18,7 +17,6 @@ import java.util.Set;
  * The client side of a fetch session (KIP-227), for followers, mirrors and consumers. A request's
  * size and cost depend only on what changed since the previous request. Confined to one shard.
  */
-@Internal
 public final class ClientFetchSession {
   /**
    * A changed partition moves to the end. Otherwise, without a session, the first partition could

@@ -1,6 +1,5 @@
 package io.barnabas.protocol.channel;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchRequest.FetchPartition;
 import io.barnabas.protocol.message.FetchRequest.FetchTopic;
@@ -13,7 +12,6 @@ import java.util.List;
  * read_uncommitted} and don't wait. The request version decides whether the topic id or name is
  * sent.
  */
-@Internal
 public final class Fetches {
   private Fetches() {}
 

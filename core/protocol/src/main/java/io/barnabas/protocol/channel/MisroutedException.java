@@ -1,11 +1,9 @@
 package io.barnabas.protocol.channel;
 
-import io.barnabas.environment.Internal;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when an address leads to an unexpected node. No request has been sent to that node. */
-@Internal
 public final class MisroutedException extends IOException {
   private final @Nullable String foundClusterId;
 

@@ -1,13 +1,10 @@
 package io.barnabas.protocol.channel;
 
-import io.barnabas.environment.Internal;
-
 /**
  * The node that a connection is expected to reach.
  *
  * @param nodeId {@link #ANY_NODE} to accept any broker of the cluster
  */
-@Internal
 public record NodeIdentity(String clusterId, int nodeId) {
   public static final int ANY_NODE = -1;
 

@@ -1,7 +1,6 @@
 package io.barnabas.protocol.channel;
 
 import io.barnabas.environment.DeadlineTimer;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Backoff;
@@ -70,7 +69,6 @@ public final class RequestChannel {
    *
    * @param expected asked for each connection; gives null to accept any node
    */
-  @Internal
   public RequestChannel(
       Shard shard,
       Transport transport,
@@ -97,7 +95,6 @@ public final class RequestChannel {
    * @param maxMs the longest silence to bear from a peer that has often been slow
    * @param onReachable told false when the peer fails to respond, and true when it responds again
    */
-  @Internal
   public RequestChannel reconnectWhenSilent(
       long waitMs, long maxMs, Consumer<Boolean> onReachable) {
     ChannelSettings ofProbe = ChannelSettings.of(SilenceWatch.PROBE_CLIENT_ID);
@@ -107,7 +104,6 @@ public final class RequestChannel {
   }
 
   /** Whether the peer has accepted a connection. Its TLS handshake may still be under way. */
-  @Internal
   public boolean isEstablished() {
     return conversation != null && conversation.isEstablished();
   }
@@ -158,7 +154,6 @@ public final class RequestChannel {
     return send(PendingRequest.lent(request, answerType, deadlines.after(timeoutMs)));
   }
 
-  @Internal
   public <R extends Message> CompletionStage<LentAnswer<R>> borrow(
       Message request, short highestVersion, Class<R> answerType, long timeoutMs) {
     return send(
@@ -339,7 +334,6 @@ public final class RequestChannel {
   }
 
   /** Whether a request failed because the other side closed or reset the connection. */
-  @Internal
   public static boolean isHangUp(@Nullable Throwable failure) {
     // Native transports report a reset as a plain IOException.
     return failure instanceof EOFException

@@ -1,6 +1,5 @@
 package io.barnabas.protocol.login;
 
-import io.barnabas.environment.Internal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -10,7 +9,6 @@ public interface ClientExchange {
   String mechanism();
 
   /** The user name, for error messages; empty if the mechanism has no password. */
-  @Internal
   default String user() {
     return "";
   }
@@ -26,7 +24,6 @@ public interface ClientExchange {
   byte[] answer(byte[] token) throws LoginRefusedException;
 
   /** As {@link #answer}. A plugin's completes on a thread of its own. */
-  @Internal
   default CompletionStage<byte[]> answerLater(byte[] token) throws LoginRefusedException {
     return CompletableFuture.completedStage(answer(token));
   }

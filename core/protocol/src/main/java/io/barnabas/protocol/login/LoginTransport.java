@@ -1,6 +1,5 @@
 package io.barnabas.protocol.login;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.OutboundConnection.AnswerHandler;
 import io.barnabas.environment.Shard;
@@ -28,7 +27,6 @@ public record LoginTransport(Transport transport, String clientId, ClientLogins 
     return connection;
   }
 
-  @Internal
   @Override
   public void lookUpAhead(InetSocketAddress address) {
     transport.lookUpAhead(address);

@@ -1,6 +1,5 @@
 package io.barnabas.protocol.login;
 
-import io.barnabas.environment.Internal;
 import java.nio.charset.StandardCharsets;
 
 /** The client's side of PLAIN (RFC 4616). */
@@ -20,7 +19,6 @@ public final class PlainClient implements ClientExchange {
   }
 
   @Override
-  @Internal
   public String user() {
     return user;
   }

@@ -1,6 +1,5 @@
 package io.barnabas.protocol.login;
 
-import io.barnabas.environment.Internal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +60,6 @@ public final class ScramClient implements ClientExchange {
   }
 
   @Override
-  @Internal
   public String user() {
     return user;
   }

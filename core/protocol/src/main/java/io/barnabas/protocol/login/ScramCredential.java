@@ -1,6 +1,5 @@
 package io.barnabas.protocol.login;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.metadata.UserScramCredentialRecord;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -67,7 +66,6 @@ public final class ScramCredential {
   }
 
   /** The metadata record that gives it to a user. */
-  @Internal
   public UserScramCredentialRecord toRecord(String user) {
     return new UserScramCredentialRecord()
         .name(user)

@@ -1,6 +1,5 @@
 package io.barnabas.protocol.login;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Principal;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -29,7 +28,6 @@ public interface ServerExchange {
   }
 
   /** The name that a known client has proved, before any rule has shortened it. */
-  @Internal
   default String authorizationId() {
     return Objects.requireNonNull(principal()).name();
   }

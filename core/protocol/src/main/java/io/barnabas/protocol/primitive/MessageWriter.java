@@ -2,7 +2,6 @@ package io.barnabas.protocol.primitive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Outbound;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -96,13 +95,11 @@ public final class MessageWriter {
   }
 
   /** From now on passes each error code of a response to a counter, that of success too. */
-  @Internal
   public MessageWriter reportErrorCodesTo(IntConsumer counter) {
     errorCodes = counter;
     return this;
   }
 
-  @Internal
   public void writeErrorCode(short code) {
     if (errorCodes != null) {
       errorCodes.accept(code);

@@ -2,7 +2,6 @@ package io.barnabas.protocol.primitive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.environment.Internal;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +11,6 @@ import java.util.stream.Stream;
  * Writes and finds the tagged fields that Barnabas adds to Kafka's messages. A tag occurs at most
  * once in a struct: {@link MessageReader} rejects a repeated tag.
  */
-@Internal
 public final class TaggedFields {
   private TaggedFields() {}
 

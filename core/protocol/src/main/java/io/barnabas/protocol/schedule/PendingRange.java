@@ -1,6 +1,5 @@
 package io.barnabas.protocol.schedule;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.primitive.Varint;
 import java.nio.ByteBuffer;
 import java.util.stream.LongStream;
@@ -12,7 +11,6 @@ import java.util.stream.LongStream;
  *
  * @param runs alternating counts of finished and pending offsets, beginning at {@code start}
  */
-@Internal
 public record PendingRange(long start, long end, long summaryEnd, ByteBuffer runs) {
   private static final int MAX_VARINT_BYTES = 10;
 

@@ -2,7 +2,6 @@ package io.barnabas.protocol.schedule;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.primitive.Uuid;
 import java.nio.ByteBuffer;
 import java.time.DateTimeException;
@@ -15,7 +14,6 @@ import java.util.regex.Pattern;
  * The headers of a schedule topic's records. They are stored, so no later release may read them
  * differently, except to recognize another spelling of the same id.
  */
-@Internal
 public final class ScheduleHeaders {
   public static final String DELAY = "schedule-delay";
   public static final String AT = "schedule-at";

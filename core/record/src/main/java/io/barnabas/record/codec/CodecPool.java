@@ -1,6 +1,5 @@
 package io.barnabas.record.codec;
 
-import io.barnabas.environment.Internal;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * batch. Pools are process-wide, so their limits hold for any number of threads and brokers. Reuse
  * never affects results. Thread-safe and non-blocking.
  */
-@Internal
 public final class CodecPool<T> {
   /** The maximum zstd block size. */
   static final int BUFFER_BYTES = 128 << 10;

@@ -1,10 +1,8 @@
 package io.barnabas.record.codec;
 
-import io.barnabas.environment.Internal;
 import java.io.IOException;
 
 /** The compressed data is valid, but refers back to more bytes than may be kept in memory. */
-@Internal
 public final class HistoryTooLargeException extends IOException {
   private static final long serialVersionUID = 1L;
 

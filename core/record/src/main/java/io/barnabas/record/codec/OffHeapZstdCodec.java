@@ -4,7 +4,6 @@ import com.github.luben.zstd.EndDirective;
 import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
-import io.barnabas.environment.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * Zstandard without handing an array to native code. G1 of JDK 25 to 25.0.2 may move an array while
  * it is pinned (JDK-8377811), which corrupts what {@link ZstdCodec} reads and writes.
  */
-@Internal
 @SuppressWarnings("ByteBufferBackingArray") // pooled buffers begin where their arrays do
 public final class OffHeapZstdCodec implements Codec {
   /** Whether this JVM has the G1 pinning bug. */

@@ -2,7 +2,6 @@ package io.barnabas.replication.backup;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LeaderEpochs;
@@ -26,7 +25,6 @@ import java.util.function.Supplier;
  *
  * @param idGaps see {@link #idGapsOf}
  */
-@Internal
 public record CatalogSeal(RemotePartition objects, long generation, Ending ending, int idGaps) {
   /**
    * Added to the leader epoch. Assumed to exceed the number of elections that the bucket missed.

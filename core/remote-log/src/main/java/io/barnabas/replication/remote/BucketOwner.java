@@ -2,7 +2,6 @@ package io.barnabas.replication.remote;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.task.Stages;
@@ -21,7 +20,6 @@ import java.util.stream.LongStream;
  * @param id a random id kept in the cluster's metadata, needed because a reformatted cluster may
  *     reuse its cluster id
  */
-@Internal
 public record BucketOwner(long generation, String id, String clusterId) {
   /** How long a broker trusts an ownership check, measured from when it sent the request. */
   public static final long TRUSTED_MS = 5_000;

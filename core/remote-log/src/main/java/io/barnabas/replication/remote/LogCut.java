@@ -1,6 +1,5 @@
 package io.barnabas.replication.remote;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Timers;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
@@ -96,7 +95,6 @@ public final class LogCut {
   }
 
   /** Requests a listing of all objects. The save fails if a missing one has no local copy. */
-  @Internal
   public void listAllObjects() {
     unlistedOffset = 0;
   }

@@ -1,6 +1,5 @@
 package io.barnabas.replication.fetch;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.replication.Subscription;
@@ -48,25 +47,21 @@ public final class FetchContext {
         .toList();
   }
 
-  @Internal
   public int partitionCount() {
     return session.partitions().size();
   }
 
   /** One key for each topic of the session. */
-  @Internal
   public Collection<FetchKey> topics() {
     return session.topics();
   }
 
   /** What a full response has to list, read or not, in its order; null for an incremental one. */
-  @Internal
   public @Nullable List<SessionPartition> listed() {
     return named;
   }
 
   /** False once a later request has taken the session over, or the session was pushed out. */
-  @Internal
   public boolean isCurrent() {
     return equals(session.current());
   }
@@ -75,7 +70,6 @@ public final class FetchContext {
    * States what the results depend on besides the replicas. If that is not equal to what the last
    * request stated, all partitions are read.
    */
-  @Internal
   public void assume(Object conditions) {
     if (isCurrent()) {
       session.assume(conditions);
@@ -83,19 +77,16 @@ public final class FetchContext {
   }
 
   /** How many partitions {@link #takeDue} would give. */
-  @Internal
   public int dueCount() {
     return (isCurrent() ? session.due() : takeDue()).size();
   }
 
   /** The partitions to read: new or changed ones, those with news, and those that were not idle. */
-  @Internal
   public List<SessionPartition> takeDue() {
     return isCurrent() ? session.takeDue() : Objects.requireNonNullElse(named, List.of());
   }
 
   /** What a read of the partition is to arm; null if nobody would listen. */
-  @Internal
   public @Nullable Subscription subscribe(SessionPartition partition, Shard owner) {
     if (!isCurrent() || partition.isRemoved) {
       return null;
@@ -107,7 +98,6 @@ public final class FetchContext {
   }
 
   /** Has the partition read again after a short time, even if its subscription does not fire. */
-  @Internal
   public void recheckSoon(SessionPartition partition) {
     session.recheckSoon(partition);
   }
@@ -117,7 +107,6 @@ public final class FetchContext {
    * its next records are about to carry that. Otherwise returns false, and {@link #tells} has to
    * follow.
    */
-  @Internal
   public boolean postpones(SessionPartition partition, PartitionNews news) {
     PartitionNews told = partition.lastTold;
     boolean postpones =
@@ -134,7 +123,6 @@ public final class FetchContext {
   }
 
   /** The partition was refused without asking its replica, which must not count on this session. */
-  @Internal
   public void unsubscribe(SessionPartition partition) {
     if (isCurrent() && partition.registration != null) {
       SessionInbox.cancel(List.of(partition));
@@ -142,7 +130,6 @@ public final class FetchContext {
   }
 
   /** Runs the action once, on any thread, when there is news or this is no longer current. */
-  @Internal
   public void awaitNews(Runnable action) {
     session.inbox.await(action);
   }
@@ -165,7 +152,6 @@ public final class FetchContext {
    *
    * @param isIdle whether it need not be read again before its subscription fires
    */
-  @Internal
   public boolean tells(
       SessionPartition partition, PartitionNews news, long lastStableOffset, boolean isIdle) {
     boolean isNews =
@@ -183,7 +169,6 @@ public final class FetchContext {
   }
 
   /** Ends the request; it is answered if each partition that it took has been told. */
-  @Internal
   public void end(boolean isAnswered) {
     if (isCurrent()) {
       session.end(isAnswered);

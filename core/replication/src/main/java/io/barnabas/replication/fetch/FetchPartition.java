@@ -1,6 +1,5 @@
 package io.barnabas.replication.fetch;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.FetchRequest;
 
 /**
@@ -17,7 +16,6 @@ public record FetchPartition(
     int lastFetchedEpoch,
     long logStartOffset,
     int maxBytes) {
-  @Internal
   public FetchRequest.FetchPartition toWire() {
     return new FetchRequest.FetchPartition()
         .partition(key.partition())

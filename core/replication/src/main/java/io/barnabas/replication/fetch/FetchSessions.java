@@ -1,7 +1,6 @@
 package io.barnabas.replication.fetch;
 
 import io.barnabas.environment.Clock;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.protocol.ErrorCode;
@@ -63,7 +62,6 @@ public final class FetchSessions {
    * @param followerMemory for the sessions of followers, beside {@code maxBytes} for those of
    *     consumers. All shards share it, because one such session may have the partitions of all.
    */
-  @Internal
   public FetchSessions(
       Clock clock,
       Randomness randomness,
@@ -81,12 +79,10 @@ public final class FetchSessions {
     return sessions.size();
   }
 
-  @Internal
   public long partitionCount() {
     return partitions + followerPartitions;
   }
 
-  @Internal
   public long evictions() {
     return evictions;
   }
@@ -108,7 +104,6 @@ public final class FetchSessions {
    * @param connection null if nothing is to be remembered for it; else {@link #disconnect} is due
    * @param isFollower its session may push out a consumer's, as in Kafka
    */
-  @Internal
   public FetchContext begin(
       FetchSessionRequest request, @Nullable Object connection, boolean isFollower) {
     if (request.epoch() != FetchSession.FINAL_EPOCH
@@ -133,7 +128,6 @@ public final class FetchSessions {
    * Ends a connection's implicit session, and those that a follower opened on it. The follower will
    * open a new one, perhaps on another shard, which could not push out the old one.
    */
-  @Internal
   public void disconnect(Object connection) {
     close(removeImplicit(connection));
     if (followerPartitions > 0) {

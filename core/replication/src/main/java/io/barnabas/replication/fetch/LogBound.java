@@ -1,6 +1,5 @@
 package io.barnabas.replication.fetch;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.message.ListOffsetsRequest;
 import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
@@ -13,7 +12,6 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 
 /** The log boundaries that a ListOffsets request can look up. */
-@Internal
 public enum LogBound {
   LATEST(-1),
   EARLIEST(-2),

@@ -1,12 +1,10 @@
 package io.barnabas.replication.fetch;
 
-import io.barnabas.environment.Internal;
 import java.util.Comparator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One partition of a fetch session. Confined to the session's shard. */
-@Internal
 public final class SessionPartition {
   /** The order in which partitions are served. */
   public static final Comparator<SessionPartition> IN_TURN =

@@ -1,6 +1,5 @@
 package io.barnabas.replication.follow;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
@@ -45,7 +44,6 @@ public final class ShardFetchers implements LeaderFetches {
   }
 
   /** Lets the shards of a node share their sessions; before any follower begins. */
-  @Internal
   public static void share(List<ShardFetchers> ofAllShards) {
     ofAllShards.forEach(it -> it.ofAllShards = ofAllShards);
   }
@@ -83,7 +81,6 @@ public final class ShardFetchers implements LeaderFetches {
         : byRoute.get(new Route(follower.leader(), false));
   }
 
-  @Internal
   @Override
   public <T> CompletionStage<T> read(
       int broker,
@@ -103,7 +100,6 @@ public final class ShardFetchers implements LeaderFetches {
     }
   }
 
-  @Internal
   @Override
   public void onChange(PartitionFollower follower) {
     ShardFollowers followers = holderOf(follower);
@@ -113,12 +109,10 @@ public final class ShardFetchers implements LeaderFetches {
   }
 
   /** From now on, the leaders of mirror topics fetch from their source clusters. */
-  @Internal
   public void use(Mirrors sources) {
     mirrors = sources;
   }
 
-  @Internal
   @Override
   public Mirrors mirrors() {
     return mirrors;

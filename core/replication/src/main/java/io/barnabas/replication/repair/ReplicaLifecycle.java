@@ -3,7 +3,6 @@ package io.barnabas.replication.repair;
 import static io.barnabas.replication.repair.RequestGate.goodbye;
 import static io.barnabas.replication.repair.RequestGate.storageError;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.DataLoss;
@@ -51,7 +50,6 @@ import org.slf4j.LoggerFactory;
  * any -> Closed
  * </pre>
  */
-@Internal
 public final class ReplicaLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaLifecycle.class);
 

@@ -3,9 +3,7 @@
  * libraries. No other package may therefore refer to this one, and classes that the stores share
  * may depend only on the HTTP client.
  */
-@Internal
 @NullMarked
 package io.barnabas.objectstore.cloud;
 
-import io.barnabas.environment.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,5 @@
 package io.barnabas.network.login;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.login.ClientLogins;
 import io.barnabas.protocol.login.JaasText;
 import java.util.Map;
@@ -9,7 +8,6 @@ import java.util.Map;
  * Runs login classes that were written for Kafka's clients. Found by {@code ServiceLoader}; the
  * client library itself has no implementation.
  */
-@Internal
 public interface LoginPlugins {
   String CLIENT_HANDLER = "sasl.client.callback.handler.class";
   String LOGIN_HANDLER = "sasl.login.callback.handler.class";

@@ -1,6 +1,5 @@
 package io.barnabas.network.tls;
 
-import io.barnabas.environment.Internal;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.SecureRandom;
@@ -148,7 +147,6 @@ public final class JdkTls {
   }
 
   /** The trust manager, for HTTP clients that create their own sockets. */
-  @Internal
   public X509TrustManager trustManager() {
     return (X509TrustManager) trusted.getTrustManagers()[0];
   }

@@ -1,6 +1,5 @@
 package io.barnabas.network.tls;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.primitive.MessageWriter;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -14,7 +13,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Turns a client's key store and trust store into PEM settings, which work on another machine. */
-@Internal
 public final class PemStores {
   private PemStores() {}
 

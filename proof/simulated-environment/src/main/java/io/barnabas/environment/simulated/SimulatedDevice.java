@@ -1,7 +1,6 @@
 package io.barnabas.environment.simulated;
 
 import io.barnabas.environment.DiskMeter;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * Counts the time that disk work waits for its device. Reads and writes share the caps, if there
  * are any, in order of arrival.
  */
-@Internal
 public final class SimulatedDevice {
 
   /** Unused allowance expires after this time. */

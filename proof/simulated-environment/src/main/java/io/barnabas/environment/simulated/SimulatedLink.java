@@ -1,6 +1,5 @@
 package io.barnabas.environment.simulated;
 
-import io.barnabas.environment.Internal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,7 +35,6 @@ public final class SimulatedLink {
    * Nothing arrives any more over the connections that are open now, as when a firewall has lost
    * its state. New connections work.
    */
-  @Internal
   public void forgetConnections() {
     forgettings++;
   }
@@ -55,7 +53,6 @@ public final class SimulatedLink {
   }
 
   /** Delays the first request of each new connection, as a TLS handshake with a busy peer does. */
-  @Internal
   public void slowHandshakesBy(long durationNs) {
     handshakeNs = durationNs;
   }

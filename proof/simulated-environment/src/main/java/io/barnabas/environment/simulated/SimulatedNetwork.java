@@ -1,6 +1,5 @@
 package io.barnabas.environment.simulated;
 
-import io.barnabas.environment.Internal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -62,7 +61,6 @@ public final class SimulatedNetwork {
   /**
    * Makes a machine's DNS fail or work. Like the real transport, it remembers earlier addresses.
    */
-  @Internal
   public void failLookUps(SimulatedVolume machine, boolean fail) {
     if (fail) {
       withoutLookUps.add(machine);
@@ -88,7 +86,6 @@ public final class SimulatedNetwork {
   }
 
   /** How many connections have been accepted since the start. */
-  @Internal
   public long acceptedConnections() {
     return connections;
   }
@@ -96,7 +93,6 @@ public final class SimulatedNetwork {
   private record Way(SimulatedVolume from, SimulatedVolume to) {}
 
   /** Lends each request frame to the observer as it reaches a server, without its length. */
-  @Internal
   public void observeRequests(Consumer<ByteBuffer> newObserver) {
     observer = newObserver;
   }

@@ -1,6 +1,5 @@
 package io.barnabas.environment.simulated;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.ObjectKeys;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
@@ -25,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * A simulated bucket that outlives the processes that {@linkplain #connect use} it. It has no
  * faults until they are enabled.
  */
-@Internal
 public final class SimulatedObjectStore {
   /** The time after which a request without a response fails. */
   public static final long TIMEOUT_NS = 2_000_000_000L;

@@ -2,7 +2,6 @@ package io.barnabas.environment.simulated;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Disk;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
@@ -54,7 +53,6 @@ public final class SimulatedShard implements Shard {
   }
 
   /** Among several shards, tasks that are given later may overtake this one. */
-  @Internal
   @Override
   public void executeWhenQuiet(Runnable task) {
     if (process.shards().size() == 1) {
@@ -112,7 +110,6 @@ public final class SimulatedShard implements Shard {
   }
 
   /** As {@link #stallDisk}, but the device is well: the work waits behind other work. */
-  @Internal
   public void backlogDisk(long durationNs) {
     disk.backlogUntil(process.world().nowNs() + durationNs);
   }
@@ -132,13 +129,11 @@ public final class SimulatedShard implements Shard {
     return budget.withShards(process.shards().size());
   }
 
-  @Internal
   @Override
   public StateMemory stateMemory() {
     return process.stateMemory();
   }
 
-  @Internal
   @Override
   public Supervisor supervisor() {
     return supervisor;

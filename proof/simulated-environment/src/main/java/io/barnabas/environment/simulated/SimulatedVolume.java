@@ -3,7 +3,6 @@ package io.barnabas.environment.simulated;
 import io.barnabas.environment.DiskMeter;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.FileLockedException;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -96,7 +95,6 @@ public final class SimulatedVolume implements Volume {
    * Hangs one folder, as if it were a disk of its own. Work that touches it takes effect, but does
    * not return, and holds up every lane that may share its thread.
    */
-  @Internal
   public void setHung(Path folder, boolean isHung) {
     if (isHung) {
       hungFolders.putIfAbsent(folder, new ArrayList<>());
@@ -106,7 +104,6 @@ public final class SimulatedVolume implements Volume {
   }
 
   /** Each sync in one folder takes so much longer, from now on. */
-  @Internal
   public void slowSyncsBy(Path folder, long durationNs) {
     folderSyncNs.put(folder, durationNs);
   }
@@ -119,12 +116,10 @@ public final class SimulatedVolume implements Volume {
   /**
    * From now on, syncs, write-back and reads of evicted pages queue for a device with these caps.
    */
-  @Internal
   public void cap(DiskCaps caps) {
     device.cap(caps);
   }
 
-  @Internal
   public SimulatedDevice device() {
     return device;
   }
@@ -388,7 +383,6 @@ public final class SimulatedVolume implements Volume {
     }
   }
 
-  @Internal
   @Override
   public <T> T metered(DiskMeter meter, DiskWork<T> work) throws IOException {
     DiskMeter outer = device.meter;
@@ -400,7 +394,6 @@ public final class SimulatedVolume implements Volume {
     }
   }
 
-  @Internal
   @Override
   public DiskMeter meter() {
     return device.meter;
@@ -420,7 +413,6 @@ public final class SimulatedVolume implements Volume {
   }
 
   /** What {@link #mountOf} says of a folder from now on. */
-  @Internal
   public void setMount(Path folder, Mount mount) {
     mounts.put(folder, mount);
   }

@@ -1,6 +1,5 @@
 package io.barnabas.environment.simulated;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.ResourceBudget;
 import java.nio.file.Path;
 import java.util.PriorityQueue;
@@ -105,13 +104,11 @@ public final class SimulatedWorld {
   }
 
   /** What the trace has counted, without what a test did between events, such as copying a disk. */
-  @Internal
   public long tracedInEvents() {
     return tracedInEvents;
   }
 
   /** How many tasks a shard has handed to another shard of its process, in all processes. */
-  @Internal
   public long tasksBetweenShards() {
     return tasksBetweenShards;
   }
@@ -169,7 +166,6 @@ public final class SimulatedWorld {
   }
 
   /** Sets how many threads the lanes of a disk share; before any lane is in use. */
-  @Internal
   public void useDiskThreads(int count) {
     diskThreads = count;
   }

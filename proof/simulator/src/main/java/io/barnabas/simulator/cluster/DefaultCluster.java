@@ -1,6 +1,5 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.simulated.DiskCaps;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.simulator.Patience;
@@ -8,7 +7,6 @@ import io.barnabas.simulator.Watch;
 import java.util.Map;
 
 /** Starts combined nodes with the product's default settings, and without faults. */
-@Internal
 public final class DefaultCluster {
   private static final long START_NS = 60_000_000_000L;
 

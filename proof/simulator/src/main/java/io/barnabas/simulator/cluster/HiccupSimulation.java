@@ -1,6 +1,5 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.simulated.Delays;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedWorld;
@@ -12,7 +11,6 @@ import java.util.Map;
  * Runs each seed twice: with the product's defaults, and with Kafka's timeouts, which switch all
  * early verdicts off. Producers must never wait clearly longer in the first run.
  */
-@Internal
 public final class HiccupSimulation implements Simulation {
   /** An election that proves needless costs a client its retries. */
   private static final long TOLERANCE_MS = 1_000;

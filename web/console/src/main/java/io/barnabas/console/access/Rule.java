@@ -2,7 +2,6 @@ package io.barnabas.console.access;
 
 import io.barnabas.client.admin.AclAdmin;
 import io.barnabas.console.web.BadRequestException;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Acl;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourcePattern;
@@ -19,7 +18,6 @@ import java.util.Optional;
  * @param name {@code *} for all
  * @param prefixed whether it is about all names that begin so
  */
-@Internal
 public record Rule(
     Operation operation, ResourceType type, String name, boolean prefixed, boolean denies) {
   public Rule {

@@ -16,7 +16,6 @@ import io.barnabas.console.post.Notice;
 import io.barnabas.console.topic.TopicPage;
 import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Request;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.ResourceType;
 import java.util.HashMap;
 import java.util.List;
@@ -114,7 +113,6 @@ public record Sight(Permit permit) {
     return Alert.withTransactionIf(this::seesTransaction, ofAlert);
   }
 
-  @Internal
   public boolean seesTransaction(String transactionalId) {
     return permit.allows(DESCRIBE, ResourceType.TRANSACTIONAL_ID, transactionalId);
   }

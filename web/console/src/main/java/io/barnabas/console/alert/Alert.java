@@ -1,6 +1,5 @@
 package io.barnabas.console.alert;
 
-import io.barnabas.environment.Internal;
 import java.util.function.Predicate;
 
 /**
@@ -40,7 +39,6 @@ public record Alert(
   }
 
   /** An alert's text without the transactional id at its end, unless the visitor may see that. */
-  @Internal
   public static String withTransactionIf(Predicate<String> isSeen, String text) {
     int at = text.lastIndexOf(Finding.TRANSACTIONAL_ID);
     return at < 0 || isSeen.test(text.substring(at + Finding.TRANSACTIONAL_ID.length()))

@@ -4,7 +4,6 @@ import io.barnabas.console.alert.Finding.Kind;
 import io.barnabas.console.group.LagTrend;
 import io.barnabas.console.post.Notice;
 import io.barnabas.console.web.Permit;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import java.util.HashMap;
@@ -17,7 +16,6 @@ import java.util.Set;
  * The alerts without what they would reveal to one user about hidden topics. The numbers in an
  * alert about a group cover all of the group's topics. For one request.
  */
-@Internal
 public final class AlertView {
   private static final Set<String> OF_GROUPS =
       Set.of(Kind.GROUP_BEHIND.name(), Kind.DEAD_LETTERS.name(), Kind.DEAD_LETTERS_BLOCKED.name());

@@ -1,7 +1,6 @@
 package io.barnabas.console.alert;
 
 import io.barnabas.console.group.LagTrend;
-import io.barnabas.environment.Internal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Alerts grouped for display: many alerts of the same kind collapse into one line. */
-@Internal
 public record FoldedAlerts(List<Alert> single, List<Fold> folded) {
   private static final int MAX_SINGLE = 2;
   private static final int EXAMPLES = 3;

@@ -19,7 +19,6 @@ import io.barnabas.console.post.Notice;
 import io.barnabas.console.post.Post;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Permit;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.real.ProcessTasks;
 import io.barnabas.observability.logging.DroppedLines;
 import java.io.IOException;
@@ -258,7 +257,6 @@ public final class Watch implements AutoCloseable {
   }
 
   /** As {@link #health}, without waiting. */
-  @Internal
   public Optional<ClusterHealth> lastHealth() {
     return Optional.ofNullable(checked)
         .filter(it -> System.nanoTime() - it.atNs() < STALE_NS)
@@ -282,7 +280,6 @@ public final class Watch implements AutoCloseable {
     return history.ask(it -> it.of(group, sinceMs, topics));
   }
 
-  @Internal
   public History.Totals totalsOf(String group, long sinceMs, Predicate<String> topics)
       throws IOException {
     return history.ask(it -> it.totalsOf(group, sinceMs, topics));
@@ -294,12 +291,10 @@ public final class Watch implements AutoCloseable {
   }
 
   /** The tracker behind the samples; pages share what it has read. */
-  @Internal
   public LagTracker tracker() {
     return tracker;
   }
 
-  @Internal
   public AlertView seenBy(Permit permit) {
     return new AlertView(alerting, permit);
   }
@@ -319,7 +314,6 @@ public final class Watch implements AutoCloseable {
     return state(seenBy(Permit.EVERYTHING));
   }
 
-  @Internal
   public State state(AlertView view) {
     List<Channel> known = knownChannels();
     List<Delivery> deliveries = new ArrayList<>();

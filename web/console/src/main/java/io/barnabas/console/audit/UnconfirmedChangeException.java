@@ -1,10 +1,8 @@
 package io.barnabas.console.audit;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.environment.Internal;
 
 /** Thrown when a change was sent to another service, and its outcome is unknown. */
-@Internal
 public final class UnconfirmedChangeException extends ClientException {
   private static final String ADVICE =
       ". The change may still be applied; check before you repeat it";

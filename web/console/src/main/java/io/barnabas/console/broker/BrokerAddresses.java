@@ -7,7 +7,6 @@ import io.barnabas.client.metadata.Node;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.cluster.Recent;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
 import java.util.Collection;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * DescribeCluster lists those since Kafka 4.0 (KIP-1073); for older clusters the last seen values
  * are used. Thread-safe.
  */
-@Internal
 public final class BrokerAddresses {
   private static final int KEPT_MS = 5_000;
 

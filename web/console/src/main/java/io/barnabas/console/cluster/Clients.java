@@ -1,7 +1,6 @@
 package io.barnabas.console.cluster;
 
 import io.barnabas.client.Cluster;
-import io.barnabas.environment.Internal;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
@@ -45,13 +44,11 @@ public final class Clients implements AutoCloseable {
   }
 
   /** Work that has no result. */
-  @Internal
   public interface Action<E extends Exception> {
     void with(Cluster cluster) throws E;
   }
 
   /** Like {@link #ask}, for work that has no result. */
-  @Internal
   public <E extends Exception> void run(Action<E> action) throws E {
     ask(
         cluster -> {

@@ -14,7 +14,6 @@ import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
-import io.barnabas.environment.Internal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +47,6 @@ public final class ClusterReading {
   }
 
   /** The cluster with only one topic, or none if that does not exist. Asks only its leaders. */
-  @Internal
   public static ClusterState of(Cluster cluster, String topic) {
     ClusterReading reading =
         new ClusterReading(cluster, cluster.describeTopics(List.of(topic), false));

@@ -1,6 +1,5 @@
 package io.barnabas.console.cluster;
 
-import io.barnabas.environment.Internal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -9,7 +8,6 @@ import java.time.InstantSource;
  * Slows the polling of many partitions while nothing changes; brokers do not push changes. The
  * pause grows with the partition count, so a small cluster is not slowed. Thread-safe.
  */
-@Internal
 public final class IdleBackoff {
   private static final long MS_PER_PARTITION = 3;
   private static final long MAX_PAUSE_MS = 30_000;

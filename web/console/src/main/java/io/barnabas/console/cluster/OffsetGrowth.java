@@ -11,7 +11,6 @@ import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.Traffic;
-import io.barnabas.environment.Internal;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,7 +51,6 @@ public final class OffsetGrowth {
    * Whether the next sample may be skipped if no user is watching. Sampling many partitions is
    * expensive.
    */
-  @Internal
   public boolean isIdle() {
     return !backoff.isDue();
   }

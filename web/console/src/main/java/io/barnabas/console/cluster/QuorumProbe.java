@@ -3,7 +3,6 @@ package io.barnabas.console.cluster;
 import static io.barnabas.console.figures.ClusterHealth.NO_CONTROLLER;
 
 import io.barnabas.console.figures.ClusterHealth.Quorum;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeQuorumRequest;
@@ -40,7 +39,6 @@ public record QuorumProbe(Quorum state, int leaderId, List<Integer> votersDown) 
   }
 
   /** Builds the DescribeQuorum request for the metadata log. */
-  @Internal
   public static DescribeQuorumRequest request() {
     DescribeQuorumRequest.TopicData log =
         new DescribeQuorumRequest.TopicData()

@@ -7,7 +7,6 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigEntry;
 import io.barnabas.client.admin.ConfigResource;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.placement.RackGoal;
 import io.barnabas.metadata.placement.ReplicaSpread.Place;
@@ -22,7 +21,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the inputs of the {@link RackGoal}: the brokers' racks, and which brokers are draining. */
-@Internal
 public record Racks(Cluster cluster) {
   private static final ConfigResource ALL_BROKERS =
       new ConfigResource(ConfigResource.Type.BROKER, "");

@@ -1,6 +1,5 @@
 package io.barnabas.console.cluster;
 
-import io.barnabas.environment.Internal;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -31,7 +30,6 @@ public final class Recent<T> {
    *
    * @param version is cheap to get, and changes when a large reading must not be kept longer
    */
-  @Internal
   public Recent(
       int keptMs, ToIntFunction<T> partitions, Supplier<Object> version, Supplier<T> source) {
     this.keptMs = keptMs;
@@ -43,7 +41,6 @@ public final class Recent<T> {
   /**
    * How long a reading of so many partitions is kept, so that readings cost about 1 % of a core.
    */
-  @Internal
   public static long keptNs(int partitions) {
     return TimeUnit.MILLISECONDS.toNanos(Math.min(MAX_KEPT_MS, partitions));
   }

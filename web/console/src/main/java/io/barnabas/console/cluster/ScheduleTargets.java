@@ -1,7 +1,6 @@
 package io.barnabas.console.cluster;
 
 import io.barnabas.client.Cluster;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.topic.ScheduleSettings;
 import io.barnabas.protocol.message.DescribeConfigsRequest;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
@@ -14,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Gatherers;
 
 /** Finds the schedule topics of a cluster, and their targets. Thread-safe. */
-@Internal
 public final class ScheduleTargets {
   private static final byte TOPIC_RESOURCE = 2;
   private static final int TOPICS_PER_REQUEST = 200;

@@ -3,7 +3,6 @@ package io.barnabas.console.connect;
 import static java.util.stream.Collectors.joining;
 
 import io.barnabas.console.outgoing.Url;
-import io.barnabas.environment.Internal;
 import io.barnabas.http.Credentials;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +29,6 @@ public record ConnectAddress(String url, String authorization) {
   }
 
   /** The URL of each worker, with its credentials. */
-  @Internal
   public List<Url> servers() {
     List<Url> servers = new ArrayList<>(Url.parseServers(url));
     String[] headers = authorization.split(",", -1);

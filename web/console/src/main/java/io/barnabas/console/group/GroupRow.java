@@ -1,7 +1,6 @@
 package io.barnabas.console.group;
 
 import io.barnabas.console.web.Paging;
-import io.barnabas.environment.Internal;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -12,7 +11,6 @@ import java.util.stream.Stream;
  * @param lag -1 if the group has no committed offset
  * @param isComplete false if the end offset of a partition is unknown
  */
-@Internal
 public record GroupRow(
     String id,
     String state,

@@ -8,7 +8,6 @@ import io.barnabas.client.group.GroupOffsets;
 import io.barnabas.console.cluster.IdleBackoff;
 import io.barnabas.console.cluster.Recent;
 import io.barnabas.console.group.CommittedGroups.Group;
-import io.barnabas.environment.Internal;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * Tracks the lag of a cluster's groups, and rereads only what may have changed. Thread-safe: each
  * read starts from the last completed result, and never waits for another read.
  */
-@Internal
 public final class LagTracker {
   private final InstantSource clock;
   private final IdleBackoff backoff;

@@ -1,9 +1,6 @@
 package io.barnabas.console.group;
 
-import io.barnabas.environment.Internal;
-
 /** The recent trend of a group's lag, ordered from harmless to urgent. */
-@Internal
 public enum LagTrend {
   /** There is no lag, or the group keeps up with it. */
   STEADY,

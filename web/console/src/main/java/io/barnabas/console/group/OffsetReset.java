@@ -13,7 +13,6 @@ import io.barnabas.client.group.GroupOffsets;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.console.web.BadRequestException;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
@@ -56,7 +55,6 @@ public final class OffsetReset {
   }
 
   /** A {@link Wish} for several topics. */
-  @Internal
   public record OfTopics(List<String> topics, String to, long value, boolean apply) {
     public OfTopics {
       if (topics == null || topics.isEmpty() || topics.stream().anyMatch(Objects::isNull)) {
@@ -91,7 +89,6 @@ public final class OffsetReset {
   }
 
   /** As {@link #of}, for all partitions of several topics in one commit. */
-  @Internal
   public SortedMap<TopicPartition, Change> ofTopics(String group, OfTopics all) {
     List<String> topics = all.topics();
     Wish wish = new Wish("", all.to(), all.value(), all.apply(), null);
@@ -171,7 +168,6 @@ public final class OffsetReset {
   }
 
   /** Deletes the group's committed offsets in one topic. */
-  @Internal
   public void delete(String group, String topic) {
     List<TopicPartition> committed =
         offsets.fetchAll(group).keySet().stream().filter(it -> it.topic().equals(topic)).toList();

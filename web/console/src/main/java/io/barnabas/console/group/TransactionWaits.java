@@ -10,7 +10,6 @@ import io.barnabas.client.group.RecordTimes.Range;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.console.message.RecentMessages;
 import io.barnabas.console.web.BadRequestException;
-import io.barnabas.environment.Internal;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -23,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * Finds lag that a {@code read_committed} consumer can't reduce, because it consists of open or
  * aborted transactions. Thread-safe.
  */
-@Internal
 public final class TransactionWaits {
   /** A longer range is assumed to hold a committed message. */
   private static final int MAX_READ_OFFSETS = 10_000;

@@ -2,7 +2,6 @@ package io.barnabas.console.history;
 
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.post.Channel;
-import io.barnabas.environment.Internal;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -137,10 +136,8 @@ public final class History implements AutoCloseable {
    * @param times seconds since the epoch
    * @param gaps the indexes of the samples that follow a time without samples
    */
-  @Internal
   public record Totals(List<Long> times, List<Long> messages, List<Integer> gaps) {}
 
-  @Internal
   public synchronized Totals totalsOf(String group, long sinceMs, Predicate<String> topics)
       throws SQLException {
     return chartOf(group, sinceMs, topics).totalsSince(sinceMs);

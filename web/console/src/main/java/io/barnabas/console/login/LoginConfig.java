@@ -1,7 +1,6 @@
 package io.barnabas.console.login;
 
 import io.barnabas.console.outgoing.Url;
-import io.barnabas.environment.Internal;
 import io.barnabas.http.Site;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
@@ -14,7 +13,6 @@ import java.util.concurrent.TimeUnit;
  *
  * @param publicUrl empty if it is not set
  */
-@Internal
 public record LoginConfig(long maxSessionMs, Optional<OidcSettings> signOn, String publicUrl) {
   public static final LoginConfig DEFAULT =
       new LoginConfig(TimeUnit.HOURS.toMillis(12), Optional.empty(), "");

@@ -14,7 +14,6 @@ import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.Visitor;
-import io.barnabas.environment.Internal;
 import io.barnabas.http.Credentials;
 import io.barnabas.http.PasswordCheck;
 import java.io.IOException;
@@ -50,7 +49,6 @@ public final class Logins implements Entrance {
     this(administrator, users, clock, audit, LoginConfig.DEFAULT);
   }
 
-  @Internal
   public Logins(
       Administrator administrator,
       Accounts users,

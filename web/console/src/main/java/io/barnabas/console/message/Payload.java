@@ -8,7 +8,6 @@ import io.barnabas.console.schema.ValueDecoder;
 import io.barnabas.console.schema.ValueTooLargeException;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
-import io.barnabas.environment.Internal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -188,7 +187,6 @@ public record Payload(
   }
 
   /** The number that a message's details give for four or eight bytes of binary data, or null. */
-  @Internal
   public static @Nullable Long numberOf(@Nullable ByteBuffer payload) {
     if (payload == null
         || (payload.remaining() != Long.BYTES && payload.remaining() != Integer.BYTES)

@@ -4,7 +4,6 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.metadata.TopicView;
-import io.barnabas.environment.Internal;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,7 +12,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /** Samples a topic's messages. */
-@Internal
 public record RecentMessages(Cluster cluster, String topic) {
   private static final int OFFSETS = 10;
 

@@ -33,7 +33,6 @@ import com.nimbusds.openid.connect.sdk.UserInfoRequest;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import io.barnabas.console.outgoing.Url;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.metadata.oidc.OidcSettings;
 import io.barnabas.protocol.login.LoginRefusedException;
@@ -52,7 +51,6 @@ import org.jspecify.annotations.Nullable;
  * the browser keeps the PKCE verifier between the two steps, and the state and nonce are derived
  * from it.
  */
-@Internal
 public final class CodeFlow {
   private static final String INVALID_SCOPE = "invalid_scope";
   private static final String SCOPE_REMEDY =

@@ -12,7 +12,6 @@ import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
-import io.barnabas.environment.Internal;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** The page of links and their mirror topics. */
-@Internal
 public final class MirrorsRoute implements Routes.Handler {
   static final int MAX_TOPICS = 200;
   private static final int MAX_LINES = 50;

@@ -3,7 +3,6 @@ package io.barnabas.console.overview;
 import io.barnabas.console.cluster.OffsetGrowth;
 import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.Traffic;
-import io.barnabas.environment.Internal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -105,13 +104,11 @@ public final class TrafficHistory {
   }
 
   /** A large cluster is sampled less often; the last sample still stands. */
-  @Internal
   public synchronized void skip() {
     addedNs = System.nanoTime();
   }
 
   /** Whether a page has shown these rates lately. */
-  @Internal
   public synchronized boolean isWatched() {
     return System.nanoTime() - readNs < STALE_NS;
   }

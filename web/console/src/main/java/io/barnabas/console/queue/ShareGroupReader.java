@@ -16,7 +16,6 @@ import io.barnabas.console.figures.ShareRecord;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.PartitionLag;
 import io.barnabas.console.message.DeadLetterResend;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest;
@@ -43,7 +42,6 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Reads share groups: their lag from the coordinators, their deliveries from the leaders. */
-@Internal
 public final class ShareGroupReader {
   /** Limited because reading each group takes several requests. */
   private static final int MAX_GROUPS = 200;

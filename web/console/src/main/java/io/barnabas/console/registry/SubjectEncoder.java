@@ -8,7 +8,6 @@ import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
 import io.barnabas.console.web.Permit;
-import io.barnabas.environment.Internal;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.SchemaCatalog;
 import io.barnabas.schema.encode.EncodingBudget;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 
 /** Encodes what a person has typed with the latest schema of a subject, as a serializer would. */
-@Internal
 public record SubjectEncoder(ShownRegistry registry, Permit permit) {
   /**
    * Returns the bytes in Confluent's wire format, or empty if the subject does not exist.

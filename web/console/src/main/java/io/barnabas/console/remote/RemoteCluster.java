@@ -12,7 +12,6 @@ import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.ClusterFigures;
 import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.figures.ObservedCluster;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Defects;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +68,6 @@ public final class RemoteCluster implements ObservedCluster, AutoCloseable {
   }
 
   /** See {@link OffsetGrowth#isIdle}. */
-  @Internal
   public boolean isIdle() {
     return growth.isIdle();
   }

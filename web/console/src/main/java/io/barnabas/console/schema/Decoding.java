@@ -2,7 +2,6 @@ package io.barnabas.console.schema;
 
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.registry.SchemaLookups;
-import io.barnabas.environment.Internal;
 import io.barnabas.record.RecordHeader;
 import io.barnabas.schema.decode.Framed;
 import java.io.IOException;
@@ -51,7 +50,6 @@ public final class Decoding {
     return new Decoding(ofTopic, ofKeys, ofValues, chosen);
   }
 
-  @Internal
   public Formats formats() {
     return formats;
   }

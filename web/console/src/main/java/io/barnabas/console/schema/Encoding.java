@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.registry.SubjectEncoder;
 import io.barnabas.console.web.BadRequestException;
-import io.barnabas.environment.Internal;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,7 +16,6 @@ import java.util.function.Predicate;
  * @param schemaFile the name of the schema file that a user assigned to the topic, or empty
  * @param recent the topic's recent messages, which are read only if there is no subject
  */
-@Internal
 public record Encoding(
     Optional<SubjectEncoder> encoder,
     String topic,

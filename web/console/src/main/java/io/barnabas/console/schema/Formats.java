@@ -2,10 +2,8 @@ package io.barnabas.console.schema;
 
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Request;
-import io.barnabas.environment.Internal;
 
 /** The formats of a topic's keys and values. */
-@Internal
 public record Formats(PayloadFormat key, PayloadFormat value) {
   public static final Formats AUTO = new Formats(PayloadFormat.AUTO, PayloadFormat.AUTO);
 

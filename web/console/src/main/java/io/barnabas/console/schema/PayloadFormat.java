@@ -7,7 +7,6 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
-import io.barnabas.environment.Internal;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * How the keys or the values of a topic are read and written. Numbers are big-endian, as Kafka's
  * serializers write them.
  */
-@Internal
 public enum PayloadFormat {
   /** Uses the schema if there is one, and otherwise text or bytes. */
   AUTO,

@@ -3,7 +3,6 @@ package io.barnabas.console.schema;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
 import io.barnabas.console.web.Request;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import java.io.IOException;
@@ -18,7 +17,6 @@ import org.slf4j.LoggerFactory;
  * Remembers the formats that each user chose for a topic. If the user may alter the topic's
  * configs, the choice also becomes the default for other users. Thread-safe.
  */
-@Internal
 public final class SavedFormats {
   private static final Logger log = LoggerFactory.getLogger(SavedFormats.class);
 

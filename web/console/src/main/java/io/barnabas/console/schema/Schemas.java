@@ -6,7 +6,6 @@ import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
 import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Request;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.real.FileRules;
 import io.barnabas.environment.text.UserText;
 import java.io.IOException;
@@ -147,7 +146,6 @@ public final class Schemas {
   }
 
   /** What writes the keys and values of a topic for one request. */
-  @Internal
   public Encoding encoding(String topic, Request request, Encoding.Sample recent)
       throws IOException {
     return new Encoding(
@@ -158,13 +156,11 @@ public final class Schemas {
         recent);
   }
 
-  @Internal
   public SavedFormats formats() {
     return formats;
   }
 
   /** As {@link #decoding}, in the formats that the request chooses. */
-  @Internal
   public Decoding decodingOf(String topic, Request request) {
     return decoding(topic, request.permit()).in(formats.of(topic, request));
   }

@@ -9,14 +9,12 @@ import io.barnabas.console.cluster.Racks;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.placement.RackGoal;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** A partition with a fault that the overview or an alert reports. */
-@Internal
 public record FaultyPartition(String topic, @JsonUnwrapped PartitionState state) {
   /**
    * Lists the partitions with the request's {@code fault}.

@@ -4,7 +4,6 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.console.cluster.PartitionState;
 import io.barnabas.console.figures.RemoteStatus;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +14,6 @@ import java.util.Map;
  *
  * @param remoteBytes each partition's size in remote storage; -1 if its leader does not report it
  */
-@Internal
 public record TieredTopicPage(
     TopicRow topic,
     List<PartitionState> partitions,

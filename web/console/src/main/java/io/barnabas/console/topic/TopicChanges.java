@@ -11,7 +11,6 @@ import io.barnabas.client.admin.NewTopic;
 import io.barnabas.client.admin.RecordDeletion;
 import io.barnabas.client.admin.TopicAdmin;
 import io.barnabas.console.web.BadRequestException;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
@@ -75,7 +74,6 @@ public final class TopicChanges {
   }
 
   /** A null value deletes its config. */
-  @Internal
   public static List<ConfigChange> changesOf(Map<String, @Nullable String> values) {
     return values.entrySet().stream().map(it -> change(it.getKey(), it.getValue())).toList();
   }

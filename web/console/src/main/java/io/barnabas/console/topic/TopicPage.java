@@ -10,7 +10,6 @@ import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.PartitionState;
 import io.barnabas.console.cluster.TopicState;
 import io.barnabas.console.web.BadRequestException;
-import io.barnabas.environment.Internal;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -56,7 +55,6 @@ public record TopicPage(TopicRow topic, List<PartitionState> partitions, List<Se
   /**
    * The values that a topic's own configs would have after a reset, where the broker tells them.
    */
-  @Internal
   public static Map<String, String> defaults(Cluster client, String topic) {
     Map<String, String> defaults = new TreeMap<>();
     for (ConfigEntry entry : new ConfigAdmin(client).describe(ConfigResource.topic(topic))) {

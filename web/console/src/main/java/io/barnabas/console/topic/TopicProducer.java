@@ -8,7 +8,6 @@ import io.barnabas.client.admin.ProducerAdmin;
 import io.barnabas.client.admin.TransactionAdmin;
 import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import java.util.ArrayList;
@@ -25,7 +24,6 @@ import java.util.TreeMap;
  *     it
  * @param transactionStartOffset -1 without an open transaction
  */
-@Internal
 public record TopicProducer(
     int partition,
     String producerId,

@@ -9,7 +9,6 @@ import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Csv;
 import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
-import io.barnabas.environment.Internal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,6 @@ import java.util.stream.Stream;
  *
  * @param total the number of matches on all pages
  */
-@Internal
 public record TopicTable(long total, List<Row> rows) {
   private static final Map<String, Comparator<Row>> COLUMNS =
       Map.of(

@@ -8,7 +8,6 @@ import io.barnabas.client.admin.ConfigResource;
 import io.barnabas.console.topics.FailingClient;
 import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.topic.ValidationSettings;
 import io.barnabas.protocol.message.DescribeProducersResponse;
 import java.util.ArrayList;
@@ -27,7 +26,6 @@ import java.util.TreeSet;
  * @param mode off, report or enforce
  * @param unreachable brokers whose counts are missing
  */
-@Internal
 public record ValidationPage(
     String mode, @JsonUnwrapped Paging.Page<FailingClient> clients, List<Integer> unreachable) {
   public static ValidationPage of(Cluster cluster, Request request) {

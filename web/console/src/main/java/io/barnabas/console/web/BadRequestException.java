@@ -1,6 +1,5 @@
 package io.barnabas.console.web;
 
-import io.barnabas.environment.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** What was asked makes no sense; the message tells the visitor why. */
@@ -12,7 +11,6 @@ public final class BadRequestException extends RuntimeException {
   }
 
   /** Refuses a body that lacks a field. */
-  @Internal
   public static void require(@Nullable Object value, String field) {
     if (value == null) {
       throw new BadRequestException("the field " + field + " is missing");

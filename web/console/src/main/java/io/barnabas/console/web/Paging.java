@@ -1,6 +1,5 @@
 package io.barnabas.console.web;
 
-import io.barnabas.environment.Internal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -12,7 +11,6 @@ import java.util.stream.Stream;
  * The part of a list that a request asks for with {@code search}, {@code sort}, {@code down},
  * {@code page} and {@code rows}.
  */
-@Internal
 public final class Paging {
   private static final int DEFAULT_ROWS = 50;
   private static final int MAX_ROWS = 200;

@@ -1,7 +1,6 @@
 package io.barnabas.console.web;
 
 import io.barnabas.console.ConsoleConfig;
-import io.barnabas.environment.Internal;
 import io.barnabas.http.HttpServer;
 import io.barnabas.http.ServerLimits;
 import io.barnabas.http.Site;
@@ -25,7 +24,6 @@ public final class WebServer implements AutoCloseable {
   private final HttpServer server;
   private final Site site;
 
-  @Internal
   public WebServer(HttpServer server, Site site) {
     this.server = server;
     this.site = site;

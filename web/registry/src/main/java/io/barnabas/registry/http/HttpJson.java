@@ -11,7 +11,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.text.Encoding;
 import io.barnabas.http.JsonCodec;
 import java.io.ByteArrayInputStream;
@@ -73,7 +72,6 @@ public final class HttpJson {
   }
 
   /** Parses a document token by token. */
-  @Internal
   public interface Scan<T> {
     /** Must leave the parser at the document's last token. */
     T read(JsonParser parser) throws IOException;
@@ -114,7 +112,6 @@ public final class HttpJson {
    *
    * @return whether any object in the value has a duplicate key
    */
-  @Internal
   public boolean copyFindingRepeats(JsonParser from, JsonGenerator to) throws IOException {
     Deque<DupDetector> open = new ArrayDeque<>(4);
     boolean repeats = false;

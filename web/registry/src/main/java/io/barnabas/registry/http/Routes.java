@@ -1,6 +1,5 @@
 package io.barnabas.registry.http;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.http.Router;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +25,6 @@ public final class Routes {
   }
 
   /** A handler that reads the body as a stream. The request's {@code json} is a missing node. */
-  @Internal
   public interface Upload {
     /**
      * Handles a request.
@@ -68,7 +66,6 @@ public final class Routes {
   }
 
   /** Adds the routes of another table, each under a prefix. */
-  @Internal
   public Routes addAll(String prefix, Routes others) {
     others
         .router

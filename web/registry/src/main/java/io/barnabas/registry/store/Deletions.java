@@ -2,7 +2,6 @@ package io.barnabas.registry.store;
 
 import static io.barnabas.schema.QualifiedSubject.DEFAULT_CONTEXT;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.registry.store.SchemaRecord.Context;
 import io.barnabas.registry.store.SchemaRecord.HighestId;
 import io.barnabas.registry.store.SchemaRecord.HighestVersion;
@@ -62,7 +61,6 @@ public final class Deletions {
    * Deletes a context that has no subjects, but keeps its settings. Returns false if the context
    * did not exist.
    */
-  @Internal
   public boolean deleteContext(String context) {
     return log.write(
         state -> {

@@ -5,7 +5,6 @@ import static io.barnabas.registry.store.SchemasPartition.TOPIC;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
-import io.barnabas.environment.Internal;
 import io.barnabas.registry.store.SchemasPartition.Route;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param differences the differences of each subject or context; the empty name is the default
  *     context
  */
-@Internal
 public record MigrationCheck(
     long subjects, long versions, long heapBytes, SortedMap<String, List<String>> differences) {
   private static final List<String> KNOWN_KEYS =

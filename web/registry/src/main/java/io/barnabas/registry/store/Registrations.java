@@ -1,7 +1,6 @@
 package io.barnabas.registry.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.environment.Internal;
 import io.barnabas.registry.store.SchemaRecord.Context;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +54,6 @@ public final class Registrations {
    *
    * @param subject resolves the subject, and may throw to reject the write
    */
-  @Internal
   public Registered register(Function<RegistryState, String> subject, Submission submission) {
     return log.write(state -> decide(state, subject.apply(state), submission));
   }
@@ -91,7 +89,6 @@ public final class Registrations {
   }
 
   /** A name without a context is also tried in the other contexts. */
-  @Internal
   public StoredVersion lookUp(
       RegistryState state, String subject, Submission submission, boolean withDeleted) {
     RegistryException invalid = null;

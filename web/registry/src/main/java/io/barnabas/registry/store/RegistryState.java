@@ -2,7 +2,6 @@ package io.barnabas.registry.store;
 
 import static io.barnabas.schema.QualifiedSubject.DEFAULT_CONTEXT;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.registry.store.SchemaRecord.Context;
 import io.barnabas.registry.store.SchemaRecord.HighestId;
 import io.barnabas.registry.store.SchemaRecord.HighestVersion;
@@ -122,13 +121,11 @@ public final class RegistryState {
    * A token for cache invalidation. It is replaced by any change that may remove an id from a
    * subject, such as a permanent deletion or an alias.
    */
-  @Internal
   public Object generation() {
     return generation;
   }
 
   /** The timestamp of a version's record; -1 if it has none or the version is gone. */
-  @Internal
   public synchronized long timestampMs(StoredVersion of) {
     return timestampsMs.getOrDefault(new VersionKey(of.subject(), of.version()), -1L);
   }
@@ -242,14 +239,12 @@ public final class RegistryState {
   }
 
   /** The subjects of one context with the given prefix, sorted. */
-  @Internal
   public Stream<String> subjects(String context, String prefix) {
     return subjects(new QualifiedSubject(context, prefix).toString())
         .filter(it -> QualifiedSubject.contextOf(it).equals(context));
   }
 
   /** The sorted context names. The default context sorts first. */
-  @Internal
   public synchronized List<String> contexts() {
     return List.copyOf(contexts);
   }
@@ -262,7 +257,6 @@ public final class RegistryState {
    * The subjects that a read by this name searches. For an unqualified name, this includes subjects
    * of the same name in other contexts.
    */
-  @Internal
   public synchronized List<String> namesakes(String subject) {
     return contexts.size() == 1 || QualifiedSubject.isQualified(subject)
         ? List.of(subject)
@@ -331,7 +325,6 @@ public final class RegistryState {
    * The versions with this id, from the first context in which a subject of this name uses the id.
    * Falls back to the subject's own context.
    */
-  @Internal
   public synchronized List<StoredVersion> withIdUnder(String subject, int id) {
     for (String name : namesakes(subject)) {
       List<StoredVersion> found = withId(QualifiedSubject.contextOf(name), id);
@@ -351,7 +344,6 @@ public final class RegistryState {
    * The versions with this GUID in the first context that has it. Within one context, their
    * references resolve to the same schemas.
    */
-  @Internal
   public List<StoredVersion> firstWithGuid(UUID guid) {
     List<StoredVersion> all = withGuid(guid);
     String first =
@@ -382,7 +374,6 @@ public final class RegistryState {
     return highestId(DEFAULT_CONTEXT);
   }
 
-  @Internal
   public synchronized int highestId(String context) {
     ContextIds known = ids.get(context);
     return known == null ? 0 : known.highest();
@@ -406,7 +397,6 @@ public final class RegistryState {
   }
 
   /** The highest assigned or skipped id. A new schema gets the id after it. */
-  @Internal
   public synchronized int lastUnusableId(String context) {
     return Math.clamp(lastIdInLog(context) + pendingGaps(context), 0, Integer.MAX_VALUE);
   }

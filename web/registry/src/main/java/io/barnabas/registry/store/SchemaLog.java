@@ -5,7 +5,6 @@ import static io.barnabas.registry.store.SchemasPartition.TOPIC;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.protocol.ErrorCode;
@@ -65,7 +64,6 @@ public final class SchemaLog {
    * @param deletions see {@code ListenerAccess.schemaDeletions}
    * @param idGaps see {@code ListenerAccess.schemaIdGaps}
    */
-  @Internal
   public SchemaLog(
       Cluster cluster,
       StoreConfig config,
@@ -112,7 +110,6 @@ public final class SchemaLog {
   }
 
   /** Whether the last attempt to read the topic has failed. It is tried again every few seconds. */
-  @Internal
   public boolean isCutOff() {
     return follower.isCutOff();
   }
@@ -319,7 +316,6 @@ public final class SchemaLog {
    * Claims the topic once this registry stores schemas there. Until then, another registry or a
    * restore may need to fill it.
    */
-  @Internal
   public void claimTopic() {
     LogReader reader = follower.catchUp(Deadline.inMs(READ_MS)).reader();
     if (mayWrite(reader)

@@ -1,7 +1,6 @@
 package io.barnabas.registry.store;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.barnabas.environment.Internal;
 import io.barnabas.registry.store.SchemaRecord.Kind;
 import io.barnabas.registry.store.SchemaRecord.Setting;
 import io.barnabas.schema.CompatibilityLevel;
@@ -58,7 +57,6 @@ public final class Settings {
    * Returns an alias's target, or the name itself if it is not an alias. Only one level of aliases
    * is followed.
    */
-  @Internal
   public static String target(RegistryState state, String subject) {
     return state
         .setting(Kind.CONFIG, subject)
@@ -70,7 +68,6 @@ public final class Settings {
   }
 
   /** The names of all aliases, sorted. */
-  @Internal
   public static Stream<String> aliases(RegistryState state) {
     return state.scopesWith(Kind.CONFIG).stream().filter(it -> !target(state, it).equals(it));
   }
@@ -166,7 +163,6 @@ public final class Settings {
   }
 
   /** Deletes the modes of a context and of its subjects. Returns the context's previous mode. */
-  @Internal
   public Mode deleteModesIn(@Nullable String context) {
     String name = QualifiedSubject.contextOf(context == null ? "" : context);
     return log.write(

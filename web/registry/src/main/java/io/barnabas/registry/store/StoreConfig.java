@@ -1,6 +1,5 @@
 package io.barnabas.registry.store;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.StateMemory;
 
 /**
@@ -16,7 +15,6 @@ public record StoreConfig(boolean writesExisting, int replicationFactor, long he
   private static final int WRITE_SHARE = 10;
 
   /** The memory account of a registry outside a broker: a fixed tenth of the heap. */
-  @Internal
   public StateMemory.Account ownMemory() {
     return StateMemory.fixed(heapBytes / WRITE_SHARE);
   }

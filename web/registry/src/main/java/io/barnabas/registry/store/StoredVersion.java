@@ -1,6 +1,5 @@
 package io.barnabas.registry.store;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.schema.QualifiedSubject;
 import io.barnabas.schema.SchemaText;
@@ -42,13 +41,11 @@ public record StoredVersion(
   }
 
   /** The context to which this version's id belongs. */
-  @Internal
   public String context() {
     return QualifiedSubject.contextOf(subject);
   }
 
   /** The schema text, with its references qualified by this version's context. */
-  @Internal
   public SchemaText qualifiedText() {
     return QualifiedSubject.resolve(context(), content.text());
   }
@@ -57,7 +54,6 @@ public record StoredVersion(
    * The text to pass to a parser. A non-canonical Protobuf text is marked as having known message
    * indexes, because only canonical texts from before 0.3.0 are ambiguous.
    */
-  @Internal
   public SchemaText parsable() {
     SchemaText text = qualifiedText();
     return text.type() == SchemaType.PROTOBUF && !isCanonical

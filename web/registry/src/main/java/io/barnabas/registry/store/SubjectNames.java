@@ -1,6 +1,5 @@
 package io.barnabas.registry.store;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.schema.QualifiedSubject;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +37,6 @@ public final class SubjectNames {
    *
    * @throws RegistryException if the name is not a valid subject or context
    */
-  @Internal
   public static @Nullable String checkedScope(String name) {
     String stored = QualifiedSubject.of(name).toString();
     if (stored.isEmpty()) {
@@ -48,7 +46,6 @@ public final class SubjectNames {
   }
 
   /** Whether the scope names a whole context rather than a subject. */
-  @Internal
   public static boolean isContext(@Nullable String scope) {
     return scope == null || QualifiedSubject.of(scope).subject().isEmpty();
   }

@@ -2,7 +2,6 @@ package io.barnabas.registry.validation;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.console.topics.FailingClient;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.topic.ValidationSettings;
@@ -24,7 +23,6 @@ import java.util.function.Supplier;
 /**
  * A broker's schema validation, and the failures that it has seen since it started. Thread-safe.
  */
-@Internal
 public final class SchemaValidation implements MetricSource {
   private static final MetricType TYPE = new MetricType("barnabas", "SchemaValidation");
 

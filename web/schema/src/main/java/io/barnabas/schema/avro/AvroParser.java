@@ -1,7 +1,6 @@
 package io.barnabas.schema.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.environment.Internal;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.limit.Limits;
 import io.barnabas.schema.limit.SchemaJson;
@@ -59,7 +58,6 @@ public final class AvroParser {
   }
 
   /** Whether a text that has been parsed defines more named types than its canonical form. */
-  @Internal
   public static boolean definesMore(String text, String canonical) {
     try {
       return namesIn(text) > namesIn(canonical);
@@ -72,7 +70,6 @@ public final class AvroParser {
    * Rewrites a schema to conform to the Avro specification. A conforming text is returned
    * unchanged.
    */
-  @Internal
   public static String standard(String text) throws InvalidSchemaException {
     return AvroSpecRewriter.standard(text, SchemaJson.readWithDoubles(text), Set.of());
   }

@@ -3,7 +3,6 @@ package io.barnabas.schema.decode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
-import io.barnabas.environment.Internal;
 import io.barnabas.schema.AvroSchema;
 import io.barnabas.schema.JsonSchema;
 import io.barnabas.schema.ParsedSchema;
@@ -18,7 +17,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The names by which Confluent's record name strategies form a subject. */
-@Internal
 public final class RecordNames {
   private RecordNames() {}
 

@@ -1,6 +1,5 @@
 package io.barnabas.schema.decode;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.schema.SchemaCatalog;
 import io.barnabas.schema.SchemaText;
 import java.io.IOException;
@@ -15,13 +14,11 @@ public sealed interface SchemaId {
   List<String> subjectsIn(SchemaCatalog catalog) throws IOException;
 
   /** Binds a numeric id to the record's subject, which determines the id's context. */
-  @Internal
   default SchemaId under(String subject) {
     return this instanceof Numeric(int id) ? new UnderSubject(id, subject) : this;
   }
 
   /** A numeric id, and the subject that determines its context. */
-  @Internal
   record UnderSubject(int id, String subject) implements SchemaId {
     @Override
     public Optional<SchemaText> textIn(SchemaCatalog catalog) throws IOException {

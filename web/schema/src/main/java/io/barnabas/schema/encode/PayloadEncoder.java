@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import io.barnabas.environment.Internal;
 import io.barnabas.schema.AvroSchema;
 import io.barnabas.schema.JsonSchema;
 import io.barnabas.schema.ParsedSchema;
@@ -37,7 +36,6 @@ public final class PayloadEncoder {
   }
 
   /** With {@code skipsFurtherFields}, an Avro record may have more fields than its schema. */
-  @Internal
   public PayloadEncoder(ParsedSchema schema, boolean skipsFurtherFields) {
     this.schema = schema;
     this.skipsFurtherFields = skipsFurtherFields;

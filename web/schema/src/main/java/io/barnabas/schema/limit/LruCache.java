@@ -1,13 +1,11 @@
 package io.barnabas.schema.limit;
 
-import io.barnabas.environment.Internal;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the most recently used values within a size limit in bytes. Thread-safe. */
-@Internal
 public final class LruCache<K, V> {
   private final SequencedMap<K, V> values = new LinkedHashMap<>(16, 0.75f, true);
   private final long maxBytes;

@@ -13,7 +13,6 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import io.barnabas.environment.Internal;
 import io.barnabas.schema.InvalidSchemaException;
 import java.io.IOException;
 import java.util.Map;
@@ -78,7 +77,6 @@ public final class SchemaJson {
    * Whether the text has no comments or duplicate keys, so that all JSON parsers read it the same
    * way.
    */
-  @Internal
   public static boolean isStandard(String text) {
     try (JsonParser parser = STANDARD.createParser(text)) {
       parser.nextToken();

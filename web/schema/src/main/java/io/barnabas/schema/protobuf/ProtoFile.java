@@ -3,14 +3,12 @@ package io.barnabas.schema.protobuf;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import io.barnabas.environment.Internal;
 import io.barnabas.schema.InvalidSchemaException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** A parsed file, and the forms in which it is stored, served and compared. Immutable. */
-@Internal
 public final class ProtoFile {
   private final FileDescriptor descriptor;
   private final MapEntries entries;
@@ -147,7 +145,6 @@ public final class ProtoFile {
   }
 
   /** The nested messages in the order in which the Java serializer counts them. */
-  @Internal
   public List<Descriptor> nestedIn(Descriptor message) {
     return entries.nested(message);
   }

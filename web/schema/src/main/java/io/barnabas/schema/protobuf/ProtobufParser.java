@@ -7,7 +7,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import io.barnabas.environment.Internal;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.limit.Limits;
 import java.util.Base64;
@@ -55,7 +54,6 @@ public final class ProtobufParser {
   }
 
   /** If {@code strict}, the file must also obey the rules that do not matter for reading data. */
-  @Internal
   public static ProtoFile read(String text, Map<String, String> referenced, boolean strict)
       throws InvalidSchemaException {
     try {
@@ -82,7 +80,6 @@ public final class ProtobufParser {
    * Renames a serialized descriptor that has the default file name. Other input is returned
    * unchanged.
    */
-  @Internal
   public static String withOwnName(String text) {
     try {
       return isSerialized(text) && hasDefaultName(text)

@@ -11,7 +11,6 @@ import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigChange;
 import io.barnabas.client.admin.ConfigResource;
 import io.barnabas.console.cluster.Racks;
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BalancerConfig;
 import io.barnabas.metadata.image.ClusterState;
 import java.time.Duration;
@@ -26,7 +25,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Asks the controller's balancer to drain brokers, and waits until they are empty. */
-@Internal
 @Command(
     name = "drain",
     sortOptions = false,

@@ -7,7 +7,6 @@ import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.CreateAclsRequest;
 import io.barnabas.protocol.message.DeleteAclsRequest;
@@ -18,7 +17,6 @@ import io.barnabas.protocol.message.DescribeAclsResponse;
  *
  * @param builtIn handles the request if there is no plugin, and rejects unauthorized clients
  */
-@Internal
 public record PluginAclHandler<Q extends Message>(AccessControl access, ApiHandler<Q> builtIn)
     implements ApiHandler<Q> {
   @Override

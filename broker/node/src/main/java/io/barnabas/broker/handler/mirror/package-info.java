@@ -1,5 +1,2 @@
 /** Serves the mirroring resources of the config APIs. */
-@Internal
 package io.barnabas.broker.handler.mirror;
-
-import io.barnabas.environment.Internal;

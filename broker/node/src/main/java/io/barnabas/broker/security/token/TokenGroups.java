@@ -2,7 +2,6 @@ package io.barnabas.broker.security.token;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Acls;
 import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -29,7 +28,6 @@ import org.slf4j.LoggerFactory;
  * Reads the groups of a bearer token that a listener's verifier or plugin has accepted already.
  * Thread-safe.
  */
-@Internal
 public final class TokenGroups {
   private static final Logger log = LoggerFactory.getLogger(TokenGroups.class);
   private static final Pattern BEARER = Pattern.compile("(?i)\u0001auth=\\s*bearer +([^\u0001]*)");

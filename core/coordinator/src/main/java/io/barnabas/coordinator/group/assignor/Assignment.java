@@ -2,7 +2,6 @@ package io.barnabas.coordinator.group.assignor;
 
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.TopicCatalog.Topic;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -88,7 +87,6 @@ public record Assignment(SortedMap<Uuid, SortedSet<Integer>> topics) {
   }
 
   /** Makes the topics of a message that names them. Those that are gone are left out. */
-  @Internal
   public <T> List<T> map(TopicCatalog catalog, BiFunction<Topic, List<Integer>, T> topic) {
     List<T> named = new ArrayList<>();
     topics.forEach(

@@ -1,7 +1,5 @@
 package io.barnabas.coordinator.group.classic;
 
-import io.barnabas.environment.Internal;
-
 /**
  * Holds the operator's settings of classic groups.
  *
@@ -16,7 +14,6 @@ public record ClassicConfig(
   public static final ClassicConfig DEFAULT =
       new ClassicConfig(3_000, 6_000, 1_800_000, Integer.MAX_VALUE);
 
-  @Internal
   public boolean allowsSessionTimeout(int sessionTimeoutMs) {
     return sessionTimeoutMs >= minSessionTimeoutMs && sessionTimeoutMs <= maxSessionTimeoutMs;
   }

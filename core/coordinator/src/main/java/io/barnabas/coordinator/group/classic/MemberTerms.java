@@ -1,6 +1,5 @@
 package io.barnabas.coordinator.group.classic;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.JoinGroupRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -19,7 +18,6 @@ public record MemberTerms(
     protocols = List.copyOf(protocols);
   }
 
-  @Internal
   public static MemberTerms of(JoinGroupRequest request) {
     return new MemberTerms(
         request.rebalanceTimeoutMs(),

@@ -14,7 +14,6 @@ import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.RecordOrigin;
 import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.runtime.UndoLog;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.ConsumerGroupDescribeResponse.DescribedGroup;
@@ -102,7 +101,6 @@ public final class ConsumerGroups {
    * @throws RefusedException what the member is told; GROUP_ID_NOT_FOUND when it does not join and
    *     there is no such group, or when members of another protocol are in it
    */
-  @Internal
   public Decision<ConsumerGroupHeartbeatResponse> heartbeat(
       ConsumerGroupHeartbeatRequest request, HeartbeatSender sender) {
     rules.check(request, sender.requester().apiVersion());

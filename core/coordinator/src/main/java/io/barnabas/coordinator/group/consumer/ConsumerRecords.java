@@ -2,7 +2,6 @@ package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.coordinator.ConsumerGroupCurrentMemberAssignmentKey;
 import io.barnabas.protocol.coordinator.ConsumerGroupCurrentMemberAssignmentValue;
 import io.barnabas.protocol.coordinator.ConsumerGroupMemberMetadataKey;
@@ -47,7 +46,6 @@ public record ConsumerRecords(String groupId)
   }
 
   @Override
-  @Internal
   public List<CoordinatorRecord> tombstonesOf(String memberId) {
     return List.of(noCurrent(memberId), noTarget(memberId), noMember(memberId));
   }

@@ -1,7 +1,6 @@
 package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
-import io.barnabas.environment.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
  * Collects the records of one decision, and gives a view of the group as it will be after they are
  * replayed. Does not modify the group.
  */
-@Internal
 public abstract class EpochChange<G extends EpochGroup<M, T>, M extends EpochMember, T> {
   /** The records that every type of group has, each in a schema of its own. */
   public interface Records<M, T> {

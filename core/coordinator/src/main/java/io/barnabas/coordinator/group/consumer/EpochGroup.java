@@ -9,7 +9,6 @@ import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.coordinator.runtime.TrackedMap;
 import io.barnabas.coordinator.runtime.TrackedValue;
 import io.barnabas.coordinator.runtime.UndoLog;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.ListGroupsResponse.ListedGroup;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * @param <M> the member type
  * @param <T> the type of a member's assignment
  */
-@Internal
 public abstract class EpochGroup<M extends EpochMember, T> implements Group {
   private static final long NEVER_CHECKED = Long.MIN_VALUE;
 

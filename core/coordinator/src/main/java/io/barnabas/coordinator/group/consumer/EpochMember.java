@@ -1,9 +1,6 @@
 package io.barnabas.coordinator.group.consumer;
 
-import io.barnabas.environment.Internal;
-
 /** A member of an {@link EpochGroup}. Immutable. */
-@Internal
 public interface EpochMember {
   String memberId();
 

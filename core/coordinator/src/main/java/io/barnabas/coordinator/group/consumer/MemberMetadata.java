@@ -2,7 +2,6 @@ package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.classic.MemberIdentity;
 import io.barnabas.coordinator.group.classic.MemberTerms;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.ConsumerProtocolSubscription;
 import java.util.Collections;
 import java.util.List;
@@ -58,7 +57,6 @@ public record MemberMetadata(
   }
 
   /** Of a member that speaks the classic protocol. */
-  @Internal
   public static MemberMetadata ofClassic(
       MemberIdentity identity, MemberTerms terms, ConsumerProtocolSubscription subscription) {
     List<ClassicMetadata.Protocol> protocols =

@@ -2,7 +2,6 @@ package io.barnabas.coordinator.group.member;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.DeadlineTimer;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Timers;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * A deadline that runs an action unless postponed or cancelled. Postponing, which every heartbeat
  * does, schedules no new timer: the existing timer rechecks the deadline when it fires.
  */
-@Internal
 public final class Deadline {
   private final DeadlineTimer timer;
   private @Nullable Runnable onDue;

@@ -1,7 +1,6 @@
 package io.barnabas.coordinator.group.member;
 
 import io.barnabas.coordinator.group.HeartbeatSender;
-import io.barnabas.environment.Internal;
 
 /**
  * Chooses the heartbeat interval. A rebalancing group gets a short interval, because each heartbeat
@@ -15,7 +14,6 @@ public record HeartbeatPace(int settledMs, long nowMs) {
    * Returns a member's interval, which is never shortened for a client that also uses it as a
    * timeout.
    */
-  @Internal
   public int of(HeartbeatSender member, boolean isReconciled, long epochSinceMs, int memberCount) {
     return member.takesShortInterval() ? of(isReconciled, epochSinceMs, memberCount) : settledMs;
   }

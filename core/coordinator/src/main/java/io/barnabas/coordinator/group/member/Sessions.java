@@ -3,7 +3,6 @@ package io.barnabas.coordinator.group.member;
 import io.barnabas.coordinator.group.member.MemberTimers.Kind;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.Decision;
-import io.barnabas.environment.Internal;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -39,7 +38,6 @@ public final class Sessions {
    * @param isPending rechecked when the removal is decided, one turn after the timeout, because the
    *     revocation may complete in between
    */
-  @Internal
   public void awaitRevocation(
       String groupId, String memberId, int rebalanceTimeoutMs, BooleanSupplier isPending) {
     Supplier<Decision<Void>> expiry =
@@ -52,18 +50,15 @@ public final class Sessions {
   }
 
   /** Awaits the JoinGroup or SyncGroup of a member that uses the classic protocol. */
-  @Internal
   public void awaitNextStep(String groupId, String memberId, int rebalanceTimeoutMs) {
     restart(
         groupId, memberId, Kind.NEXT_STEP, rebalanceTimeoutMs, "its join or sync has timed out");
   }
 
-  @Internal
   public boolean awaitsNextStep(String groupId, String memberId) {
     return timers.isRunning(groupId, memberId, Kind.NEXT_STEP);
   }
 
-  @Internal
   public void tookNextStep(String groupId, String memberId) {
     timers.cancel(groupId, memberId, Kind.NEXT_STEP);
   }

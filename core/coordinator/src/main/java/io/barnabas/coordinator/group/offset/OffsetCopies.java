@@ -7,7 +7,6 @@ import io.barnabas.coordinator.group.TopicCatalog.Mirror;
 import io.barnabas.coordinator.group.TopicCatalog.Topic;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.OffsetCommitRequest;
@@ -36,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  * keeps it from expiring before promotion. A copy never moves a local commit backwards. For
  * compatibility with 0.3.0, a copy's commit time is the time when mirroring started.
  */
-@Internal
 public final class OffsetCopies {
   /**
    * In a response, marks a copied offset that the request did not include. Committing offset -1

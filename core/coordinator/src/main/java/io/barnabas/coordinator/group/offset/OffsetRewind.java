@@ -6,7 +6,6 @@ import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.coordinator.runtime.RecordTypes;
 import io.barnabas.coordinator.runtime.Rewind;
 import io.barnabas.coordinator.runtime.UndoLog;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.coordinator.LegacyOffsetCommitKey;
 import io.barnabas.protocol.coordinator.LegacyOffsetCommitValue;
 import io.barnabas.protocol.coordinator.OffsetCommitKey;
@@ -20,7 +19,6 @@ import java.util.function.ToLongBiFunction;
  * Rewinds committed offsets to the restored log end offsets. Otherwise groups would skip the next
  * records.
  */
-@Internal
 public final class OffsetRewind implements Rewind {
   private static final int BATCH_BYTES = 128 << 10;
   private static final int RECORD_BYTES = 80;

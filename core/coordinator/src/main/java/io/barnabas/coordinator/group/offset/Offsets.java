@@ -8,7 +8,6 @@ import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.RecordOrigin;
 import io.barnabas.environment.Clock;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.coordinator.LegacyOffsetCommitKey;
 import io.barnabas.protocol.coordinator.LegacyOffsetCommitValue;
@@ -91,13 +90,11 @@ public final class Offsets {
    *
    * @throws RefusedException GROUP_ID_NOT_FOUND for a share group
    */
-  @Internal
   public Decision<OffsetCommitResponse> copy(String link, OffsetCommitRequest request) {
     return copies.apply(link).decide(request);
   }
 
   /** The offsets of all groups in a mirror link's topics. */
-  @Internal
   public Decision<MirrorAnswer.Offsets> ofLink(String link) {
     return Decision.answer(copies.apply(link).read());
   }
@@ -106,7 +103,6 @@ public final class Offsets {
    * Those of these mirror partitions in which nothing shows how a group has reached its offset. The
    * spans end at that offset.
    */
-  @Internal
   public Decision<List<OffsetSpan>> jumpsIn(String groupId, List<OffsetSpan> partitions) {
     List<OffsetSpan> jumps = new ArrayList<>();
     for (OffsetSpan it : partitions) {
@@ -119,7 +115,6 @@ public final class Offsets {
   }
 
   /** Notes where the consumer that has committed these jumps began to read. */
-  @Internal
   public Decision<Boolean> explainJumps(String groupId, List<OffsetSpan> reads) {
     List<CoordinatorRecord> records = new ArrayList<>();
     for (OffsetSpan read : reads) {
@@ -208,14 +203,12 @@ public final class Offsets {
   }
 
   /** Moves some offsets back to their partitions' ends; answers whether it is to be repeated. */
-  @Internal
   public Decision<Boolean> rewind(ToLongBiFunction<String, Integer> ends) {
     List<CoordinatorRecord> records = OffsetRewind.batchOf(offsets, ends);
     return Decision.of(records, !records.isEmpty());
   }
 
   /** Whether an open transaction has an offset beyond its partition's end. */
-  @Internal
   public boolean hasPendingBeyond(ToLongBiFunction<String, Integer> ends) {
     return pending.groupIds().stream()
         .flatMap(it -> pending.ofGroup(it).stream())

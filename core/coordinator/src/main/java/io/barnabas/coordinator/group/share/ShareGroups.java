@@ -10,7 +10,6 @@ import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.RecordOrigin;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.ShareGroupDescribeResponse;
 import io.barnabas.protocol.message.ShareGroupDescribeResponse.DescribedGroup;
 import io.barnabas.protocol.message.ShareGroupDescribeResponse.Member;
@@ -81,7 +80,6 @@ public final class ShareGroups implements GroupProtocol {
    *
    * @throws RefusedException with the error to return to the member
    */
-  @Internal
   public Decision<ShareGroupHeartbeatResponse> heartbeat(
       ShareGroupHeartbeatRequest request, HeartbeatSender sender) {
     validate(request);

@@ -11,7 +11,6 @@ import io.barnabas.coordinator.group.streams.topology.Topology;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.RecordOrigin;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.StreamsGroupDescribeResponse.DescribedGroup;
@@ -62,7 +61,6 @@ public final class StreamsGroups implements GroupProtocol {
    *
    * @throws RefusedException with the error to return to the member
    */
-  @Internal
   public Decision<StreamsHeartbeat> heartbeat(
       StreamsGroupHeartbeatRequest request, HeartbeatSender sender) {
     StreamsAdmission.validate(request);

@@ -1,7 +1,6 @@
 package io.barnabas.coordinator.share.delivery;
 
 import io.barnabas.environment.DividedMemory;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -31,7 +30,6 @@ public final class LockMemory {
     this(StateMemory.fixed(limitBytes), new DividedMemory(limitBytes, 1).newPart());
   }
 
-  @Internal
   public LockMemory(StateMemory.Account partitions, DividedMemory.Part records) {
     this.partitions = partitions;
     this.records = records;

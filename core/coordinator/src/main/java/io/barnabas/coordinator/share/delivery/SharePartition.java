@@ -2,7 +2,6 @@ package io.barnabas.coordinator.share.delivery;
 
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareProgress;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
@@ -41,7 +40,6 @@ public final class SharePartition {
   private int verifications;
 
   /** A wait ticket that stays registered between its member's fetches. */
-  @Internal
   public interface Waiter {
     /** Whether a fetch is in progress. May be called from any thread. */
     boolean isFetching();
@@ -165,7 +163,6 @@ public final class SharePartition {
    * If records are available, wakes only the longest-waiting fetch, because one batch would not
    * satisfy all of them. Earlier waiters that are between two fetches are notified too.
    */
-  @Internal
   public void wake() {
     if (tasks.isClosed() || waiters.isEmpty() || loaded == null || verifications > 0) {
       return;
@@ -227,7 +224,6 @@ public final class SharePartition {
   }
 
   /** The delivery count of a record that a member has acquired; 0 for any other record. */
-  @Internal
   public int lockedDeliveries(long offset) {
     return loaded == null ? 0 : loaded.lockedDeliveries(offset);
   }

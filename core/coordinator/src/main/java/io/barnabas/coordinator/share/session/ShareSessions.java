@@ -1,7 +1,6 @@
 package io.barnabas.coordinator.share.session;
 
 import io.barnabas.coordinator.runtime.HeapAccount;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -69,7 +68,6 @@ public final class ShareSessions {
   }
 
   /** Creates an empty session cache that is charged to the process's {@link StateMemory}. */
-  @Internal
   public ShareSessions(AtomicInteger freeSlots, StateMemory.Account memory) {
     this.freeSlots = freeSlots;
     this.memory = memory;

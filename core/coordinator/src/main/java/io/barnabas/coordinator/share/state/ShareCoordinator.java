@@ -10,7 +10,6 @@ import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.runtime.StateMachine;
 import io.barnabas.coordinator.runtime.TrackedMap;
 import io.barnabas.coordinator.runtime.TrackedValue;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -51,7 +50,6 @@ public final class ShareCoordinator implements StateMachine {
     void prune(long offset);
 
     /** Whether a topic is a mirror that is not promoted. */
-    @Internal
     default boolean isMirror(Uuid topicId) {
       return false;
     }
@@ -139,7 +137,6 @@ public final class ShareCoordinator implements StateMachine {
   /**
    * Returns the start offset last set for the group in a mirror partition, or -1 if none was set.
    */
-  @Internal
   public Decision<Long> firstOffset(SharePartitionKey key) {
     StoredState stored = states.get(key);
     return Decision.answer(stored == null ? -1L : stored.firstOffset());
@@ -155,7 +152,6 @@ public final class ShareCoordinator implements StateMachine {
    * Drops one share partition's state beyond its log end offset. Responds with true if the caller
    * should call again.
    */
-  @Internal
   public Decision<Boolean> rewind(ToLongBiFunction<Uuid, Integer> ends) {
     List<CoordinatorRecord> records =
         states.keys().stream()

@@ -3,7 +3,6 @@ package io.barnabas.coordinator.share.state;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.RecordTypes;
 import io.barnabas.coordinator.runtime.Rewind;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.coordinator.ShareSnapshotKey;
 import io.barnabas.protocol.coordinator.ShareSnapshotValue;
 import io.barnabas.protocol.coordinator.ShareUpdateKey;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
  * Drops share state beyond the restored log end offsets. Otherwise share groups would skip the next
  * records.
  */
-@Internal
 public final class ShareRewind implements Rewind {
   private final ToLongBiFunction<Uuid, Integer> ends;
   private final Map<SharePartitionKey, StoredState> states = new LinkedHashMap<>();

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.controller.node;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.controller.ControllerResult;
@@ -81,7 +80,6 @@ public final class ControllerRegistry {
   }
 
   /** The other dedicated controllers of a quorum that registered without a feature. */
-  @Internal
   public static List<Integer> lacking(FeatureRange feature, ClusterImage image, BrokerConfig own) {
     ClusterConfig cluster = own.cluster();
     return image.controllers().values().stream()

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.controller.node;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BalancerConfig;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.election.ReplicaPlan;
@@ -19,7 +18,6 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** The draining brokers, and the controller's checks related to draining. */
-@Internal
 public record Drains(Set<Integer> brokers) {
   public static Drains of(ClusterImage image) {
     return new Drains(ClusterState.DRAINING.get(image));

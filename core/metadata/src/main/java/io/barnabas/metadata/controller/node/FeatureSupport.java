@@ -1,6 +1,5 @@
 package io.barnabas.metadata.controller.node;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
@@ -12,7 +11,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Ensures that a setting is not used in a cluster with nodes that would ignore it. */
-@Internal
 public record FeatureSupport(FeatureRange feature, ClusterImage image) {
   /** Why the feature can't be used yet; empty if all registered nodes have it. */
   public Optional<String> obstacle(String what, BrokerConfig controller) {

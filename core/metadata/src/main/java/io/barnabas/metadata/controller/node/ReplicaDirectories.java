@@ -1,6 +1,5 @@
 package io.barnabas.metadata.controller.node;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.controller.ControllerResult;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.election.Remainder;
@@ -46,7 +45,6 @@ public final class ReplicaDirectories {
    * Marks a partition whose replica is only slow or stalled. Its broker's metadata may be out of
    * date, so the controller checks that the replica can be spared.
    */
-  @Internal
   public static RawTaggedField ifSpare(Remainder remainder) {
     int offset =
         switch (remainder) {

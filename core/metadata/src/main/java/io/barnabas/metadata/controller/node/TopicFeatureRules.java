@@ -1,6 +1,5 @@
 package io.barnabas.metadata.controller.node;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.TopicConfig;
@@ -21,7 +20,6 @@ import org.slf4j.LoggerFactory;
  * Rejects topic settings that the cluster would not honour. Mirroring and restores bypass these
  * checks.
  */
-@Internal
 public record TopicFeatureRules(ClusterImage image, BrokerConfig controller, String topic) {
   /** The cleaner can't shrink the active segment, and a new leader has to read it. */
   private static final int SCHEDULE_SEGMENT_BYTES = 32 << 20;

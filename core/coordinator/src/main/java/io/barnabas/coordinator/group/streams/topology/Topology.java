@@ -1,7 +1,6 @@
 package io.barnabas.coordinator.group.streams.topology;
 
 import io.barnabas.coordinator.runtime.HeapAccount;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.coordinator.StreamsGroupTopologyValue;
@@ -125,7 +124,6 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
   }
 
   /** Compares topologies ignoring list order, because clients build the lists from sets. */
-  @Internal
   public boolean isEquivalentTo(Topology other) {
     return epoch == other.epoch && unordered().equals(other.unordered());
   }
