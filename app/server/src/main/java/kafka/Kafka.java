@@ -1,6 +1,6 @@
 package kafka;
 
-import io.barnabas.broker.Main;
+import io.barnabas.server.Main;
 
 /**
  * Gives the broker's process the name of Kafka's: {@code jps} shows "Kafka", and scripts that look

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * with the application, so their versions of Netty and kafka-clients never conflict.
  */
 final class ServerClasses extends URLClassLoader {
-  static final String ENTRY = "io.barnabas.broker.EmbeddedServer";
+  static final String ENTRY = "io.barnabas.server.EmbeddedServer";
 
   private static final ClassLoader APPLICATION = ServerClasses.class.getClassLoader();
 

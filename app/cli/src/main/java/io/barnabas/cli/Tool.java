@@ -3,8 +3,8 @@ package io.barnabas.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.network.proxy.Proxies;
-import io.barnabas.network.tls.InvalidTlsException;
+import io.barnabas.security.proxy.Proxies;
+import io.barnabas.security.tls.InvalidTlsException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.barnabas.cli;
 
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.ZooKeeperSettings;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.ZooKeeperSettings;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.zookeeper.layout.LiveBroker;
 import io.barnabas.zookeeper.session.Znodes;

@@ -1,8 +1,8 @@
 package io.barnabas.broker;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.Listener;
-import io.barnabas.metadata.config.Listeners;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.Listener;
+import io.barnabas.config.Listeners;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

@@ -1,9 +1,9 @@
 package io.barnabas.broker;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.ObjectStoreConfig;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.ObjectStoreConfig;
 import io.barnabas.metadata.controller.PartitionLimit;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * @param config has ceilings that also apply to dynamic changes
  */
-record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
+public record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
   private static final long MEGABYTE = 1 << 20;
   private static final long DIRECT_BYTES_PER_SHARD = 16 * MEGABYTE;
 
@@ -61,7 +61,7 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
   /** Remote storage uses a tenth of the budgeted heap, in addition to the budget's shares. */
   private static final int REMOTE_PERCENT = 10;
 
-  static BrokerBudget of(BrokerConfig given, ResourceBudget process) {
+  public static BrokerBudget of(BrokerConfig given, ResourceBudget process) {
     long direct = process.directBytes();
     long maxShards =
         Math.max(
@@ -150,7 +150,7 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
   }
 
   /** Returns a warning for each setting that exceeds the available resources. */
-  List<String> warnings(BrokerConfig current) {
+  public List<String> warnings(BrokerConfig current) {
     List<String> warnings = new ArrayList<>(current.clampWarnings());
     if (current.sets("num.network.threads")
         && current.numNetworkThreads() > current.numWorkerThreads()) {
@@ -180,7 +180,7 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
     return warnings;
   }
 
-  String summary() {
+  public String summary() {
     return "Memory budget: heap %d MB%s, direct memory %d MB, %d file descriptors, %d worker thread%s; up to %d partitions, %d connections, requests of %d bytes, batches of %d"
         .formatted(
             resources.heapBytes() / MEGABYTE,

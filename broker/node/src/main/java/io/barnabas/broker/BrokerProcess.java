@@ -4,7 +4,8 @@ import io.barnabas.broker.feature.NodeFeature;
 import io.barnabas.broker.feature.NodeFeatures;
 import io.barnabas.broker.metrics.ProcessMetrics;
 import io.barnabas.broker.security.SecuredNetwork;
-import io.barnabas.console.figures.ObservedBroker;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.Listener;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
@@ -14,11 +15,10 @@ import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.ProcessTasks;
 import io.barnabas.environment.real.SystemClock;
 import io.barnabas.environment.real.SystemRandomness;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.Listener;
 import io.barnabas.network.NettyShards;
 import io.barnabas.network.ProcessResources;
 import io.barnabas.observability.http.ListenerAccess;
+import io.barnabas.observability.status.ObservedBroker;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,12 +48,12 @@ public final class BrokerProcess {
     return start(BrokerBudget.of(config, ProcessResources.budget(1)), StartControl.none());
   }
 
-  static BrokerProcess start(
+  public static BrokerProcess start(
       BrokerBudget fitted, StartControl control, NodeFeature.Factory... ofServer) {
     return start(fitted, AdvertisedHost.of(fitted.config()), /* syncs= */ true, control, ofServer);
   }
 
-  static BrokerProcess start(
+  public static BrokerProcess start(
       BrokerBudget fitted,
       String hostName,
       boolean syncs,
@@ -129,7 +129,7 @@ public final class BrokerProcess {
     return broker.accessAt(listener);
   }
 
-  StateMemory stateMemory() {
+  public StateMemory stateMemory() {
     return shards.all().getFirst().stateMemory();
   }
 

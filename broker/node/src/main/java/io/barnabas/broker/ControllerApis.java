@@ -5,7 +5,7 @@ import static io.barnabas.broker.ApiRow.voter;
 import static io.barnabas.broker.access.ApiPermissions.operationOn;
 import static io.barnabas.broker.handler.ControllerRequestHandler.asking;
 import static io.barnabas.broker.handler.ControllerRequestHandler.submitting;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
+import static io.barnabas.config.acl.ResourceType.CLUSTER;
 
 import io.barnabas.broker.controller.DescribeControllerHandler;
 import io.barnabas.broker.controller.EnvelopeHandler;

@@ -1,7 +1,7 @@
 package io.barnabas.broker;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
 

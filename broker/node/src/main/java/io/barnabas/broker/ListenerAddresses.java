@@ -1,6 +1,6 @@
 package io.barnabas.broker;
 
-import io.barnabas.metadata.config.Listener;
+import io.barnabas.config.Listener;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.barnabas.broker;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.ConfigTable;
-import io.barnabas.metadata.config.Listener;
-import io.barnabas.metadata.config.SocketConfig;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.ConfigTable;
+import io.barnabas.config.Listener;
+import io.barnabas.config.SocketConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.network.ConnectionLimits;

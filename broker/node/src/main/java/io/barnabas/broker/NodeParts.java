@@ -4,7 +4,7 @@ import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.quota.ClientQuotas;
 import io.barnabas.broker.security.SecurityValidator;
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.quorum.QuorumStore;
 import java.util.Optional;

@@ -4,12 +4,12 @@ import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.handler.ListenerNames;
 import io.barnabas.broker.security.Network;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.Listener;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.Listening;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.Listener;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static io.barnabas.broker.ApiRow.broker;
 import static io.barnabas.broker.ApiRow.quorum;
 import static io.barnabas.broker.access.ApiPermissions.operationOn;
 import static io.barnabas.broker.handler.ControllerRequestHandler.submitting;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
+import static io.barnabas.config.acl.ResourceType.CLUSTER;
 
 import io.barnabas.broker.controller.LoneQuorumHandler;
 import io.barnabas.broker.controller.QuorumClientHandler;

@@ -11,15 +11,15 @@ import java.util.function.Consumer;
  * @param onControllerWait gets each wait for the controllers or ZooKeeper as it begins
  * @param onRecovery gets the recovery of the log directories as it begins
  */
-record StartControl(
+public record StartControl(
     CompletionStage<?> abandoned,
     Consumer<CompletionStage<?>> onControllerWait,
     Consumer<CompletionStage<?>> onRecovery) {
-  static StartControl none() {
+  public static StartControl none() {
     return until(new CompletableFuture<>());
   }
 
-  static StartControl until(CompletionStage<?> abandoned) {
+  public static StartControl until(CompletionStage<?> abandoned) {
     return new StartControl(abandoned, _ -> {}, _ -> {});
   }
 }

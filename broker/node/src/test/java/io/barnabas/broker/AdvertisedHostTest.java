@@ -2,8 +2,8 @@ package io.barnabas.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

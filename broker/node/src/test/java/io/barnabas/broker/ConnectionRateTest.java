@@ -2,14 +2,14 @@ package io.barnabas.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Transport.FrameHandler;
 import io.barnabas.environment.real.DiskThreads;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.SystemRandomness;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.network.NettyShards;
 import io.barnabas.network.ProcessResources;
 import java.net.InetSocketAddress;

@@ -3,7 +3,7 @@ package io.barnabas.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulated.SimulatedWorld;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.barnabas.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.config.Listener;
-import io.barnabas.metadata.config.Listener.SecurityProtocol;
+import io.barnabas.config.Listener;
+import io.barnabas.config.Listener.SecurityProtocol;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;

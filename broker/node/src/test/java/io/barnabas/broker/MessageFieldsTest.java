@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toCollection;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.coordinator.group.GroupCoordinator;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.Throttled;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.WireClient;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
-import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
+import io.barnabas.config.PropertiesText;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.Warnings;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Tasks;
+import io.barnabas.simulated.SimulatedWorld;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

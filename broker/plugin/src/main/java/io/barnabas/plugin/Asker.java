@@ -1,6 +1,6 @@
 package io.barnabas.plugin;
 
-import io.barnabas.metadata.acl.Requester;
+import io.barnabas.config.acl.Requester;
 import io.barnabas.protocol.ApiKey;
 
 /** A request's sender and header, as passed to plugins. */

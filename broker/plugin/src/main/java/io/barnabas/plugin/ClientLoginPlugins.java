@@ -1,11 +1,11 @@
 package io.barnabas.plugin;
 
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.network.login.InvalidLoginException;
-import io.barnabas.network.login.LoginPlugins;
+import io.barnabas.config.InvalidConfigException;
 import io.barnabas.protocol.login.ClientLogins;
 import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.SecurityPlugins;
+import io.barnabas.security.login.InvalidLoginException;
+import io.barnabas.security.login.LoginPlugins;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

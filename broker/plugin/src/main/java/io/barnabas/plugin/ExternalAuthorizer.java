@@ -1,8 +1,8 @@
 package io.barnabas.plugin;
 
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.Requester;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.Requester;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import java.util.List;

@@ -3,12 +3,12 @@ package io.barnabas.plugin;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.task.Stages;
-import io.barnabas.network.login.ClientCredentials;
 import io.barnabas.protocol.login.BearerClient;
 import io.barnabas.protocol.login.ClientExchange;
 import io.barnabas.protocol.login.ClientLogins;
 import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.LoginRefusedException;
+import io.barnabas.security.login.ClientCredentials;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.barnabas.plugin;
 
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.Requester;
-import io.barnabas.metadata.acl.ResourceType;
-import io.barnabas.metadata.config.Listener;
-import io.barnabas.metadata.config.PluginSettings;
+import io.barnabas.config.Listener;
+import io.barnabas.config.PluginSettings;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.Requester;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.plugin.ExternalAuthorizer.Question;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;

@@ -1,7 +1,7 @@
 package io.barnabas.plugin;
 
+import io.barnabas.config.InvalidConfigException;
 import io.barnabas.environment.text.ProviderPlugins;
-import io.barnabas.metadata.config.InvalidConfigException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

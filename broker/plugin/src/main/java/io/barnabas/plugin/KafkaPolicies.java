@@ -1,6 +1,6 @@
 package io.barnabas.plugin;
 
-import io.barnabas.metadata.config.PluginSettings;
+import io.barnabas.config.PluginSettings;
 import io.barnabas.metadata.policy.ChangePolicy;
 import io.barnabas.metadata.policy.Proposal;
 import io.barnabas.protocol.ErrorCode;

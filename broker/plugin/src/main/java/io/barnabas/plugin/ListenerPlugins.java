@@ -1,8 +1,8 @@
 package io.barnabas.plugin;
 
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.Listener;
-import io.barnabas.metadata.config.PluginSettings;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.Listener;
+import io.barnabas.config.PluginSettings;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.login.ClientLogins;
 import io.barnabas.protocol.login.JaasText;

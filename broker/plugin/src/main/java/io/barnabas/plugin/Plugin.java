@@ -2,10 +2,10 @@ package io.barnabas.plugin;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.PluginSettings;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.PluginSettings;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.io.IOException;

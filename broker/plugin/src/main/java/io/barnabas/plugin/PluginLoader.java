@@ -1,7 +1,7 @@
 package io.barnabas.plugin;
 
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.PluginSettings;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.PluginSettings;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,10 +1,10 @@
 package io.barnabas.plugin;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.Listener;
+import io.barnabas.config.PluginSettings;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.Listener;
-import io.barnabas.metadata.config.PluginSettings;
 import io.barnabas.metadata.policy.ChangePolicy;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.login.JaasText;

@@ -2,8 +2,8 @@ package io.barnabas.plugin;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.config.PluginSettings;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.config.PluginSettings;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.Message;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.barnabas.plugin;
 
-import io.barnabas.metadata.config.ConfigTable;
+import io.barnabas.config.ConfigTable;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import java.util.List;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.network.login.InvalidLoginException;
-import io.barnabas.network.login.LoginPlugins;
 import io.barnabas.protocol.login.ClientExchange;
 import io.barnabas.protocol.login.ClientLogins;
 import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.LoginRefusedException;
+import io.barnabas.security.login.InvalidLoginException;
+import io.barnabas.security.login.LoginPlugins;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

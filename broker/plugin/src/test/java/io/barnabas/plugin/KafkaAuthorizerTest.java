@@ -6,10 +6,10 @@ import static io.barnabas.plugin.PluginNode.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.Requester;
-import io.barnabas.metadata.acl.ResourceType;
-import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.Requester;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.plugin.ExternalAuthorizer.Audit;
 import io.barnabas.plugin.ExternalAuthorizer.Question;
 import io.barnabas.protocol.ApiKey;

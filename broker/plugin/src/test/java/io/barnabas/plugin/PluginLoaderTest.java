@@ -3,8 +3,8 @@ package io.barnabas.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.constant.ClassDesc;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.config.InvalidConfigException;
 import io.barnabas.protocol.ErrorCode;
 import java.io.IOException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.barnabas.quorum;
 
-import io.barnabas.metadata.config.QuorumSettings;
+import io.barnabas.config.QuorumSettings;
 import io.barnabas.protocol.primitive.Uuid;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.barnabas.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.quorum.log.ElectionFile;
 import io.barnabas.quorum.log.LogRepair;
+import io.barnabas.simulated.SimulatedVolume;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

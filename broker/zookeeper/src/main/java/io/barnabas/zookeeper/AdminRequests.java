@@ -1,7 +1,7 @@
 package io.barnabas.zookeeper;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.election.ReplicaPlan;

@@ -1,6 +1,6 @@
 package io.barnabas.zookeeper;
 
-import io.barnabas.metadata.config.ZooKeeperSettings;
+import io.barnabas.config.ZooKeeperSettings;
 import io.barnabas.zookeeper.layout.Json;
 import io.barnabas.zookeeper.session.Change;
 import io.barnabas.zookeeper.session.Znode;

@@ -2,8 +2,8 @@ package io.barnabas.zookeeper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.ZooKeeperSettings;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.ZooKeeperSettings;
 import io.barnabas.protocol.primitive.Uuid;
 import java.nio.file.Path;
 import java.util.List;

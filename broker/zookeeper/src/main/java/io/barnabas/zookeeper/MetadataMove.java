@@ -1,7 +1,7 @@
 package io.barnabas.zookeeper;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.KnownFeature;

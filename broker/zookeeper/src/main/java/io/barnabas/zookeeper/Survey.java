@@ -1,6 +1,6 @@
 package io.barnabas.zookeeper;
 
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.takeover.ConfigReview;
 import io.barnabas.metadata.takeover.Finding;

@@ -1,10 +1,10 @@
 package io.barnabas.zookeeper;
 
+import io.barnabas.config.Listener;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.store.MetadataStoreException;

@@ -3,13 +3,13 @@ package io.barnabas.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.config.quota.QuotaEntity;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDifference;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.image.TopicsImage;
-import io.barnabas.metadata.quota.QuotaEntity;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
 import io.barnabas.protocol.metadata.PartitionRecord;
 import io.barnabas.zookeeper.session.Znodes;

@@ -2,10 +2,9 @@ package io.barnabas.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.simulated.SimulatedWorld;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
-import io.barnabas.metadata.config.Listener;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
+import io.barnabas.config.Listener;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.ClusterImage;
@@ -13,6 +12,7 @@ import io.barnabas.metadata.store.MetadataStore;
 import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.zookeeper.feed.Leader;
 import io.barnabas.zookeeper.layout.EpochOffsets;
 import io.barnabas.zookeeper.session.ZnodeException;

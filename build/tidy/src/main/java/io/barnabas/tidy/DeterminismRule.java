@@ -27,17 +27,11 @@ final class DeterminismRule implements JavaRule {
     List<String> lines = source.text().lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
-      if (!isComment(line) && FORBIDDEN.matcher(line).find() && !isOwnSimulation(file, line)) {
+      if (!isComment(line) && FORBIDDEN.matcher(line).find()) {
         findings.add(new Finding(source.file(), i + 1, "not in the core: " + line.strip()));
       }
     }
     return findings;
-  }
-
-  /** The simulated environment draws its chance from a generator that is seeded explicitly. */
-  private static boolean isOwnSimulation(String file, String line) {
-    return file.contains("/environment/simulated/")
-        && (line.contains("SplittableRandom") || line.contains("new Random(seed"));
   }
 
   private static boolean isComment(String line) {

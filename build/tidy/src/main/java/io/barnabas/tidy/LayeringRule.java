@@ -14,11 +14,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class LayeringRule implements JavaRule {
   private static final Set<String> CORE =
-      Set.of("environment", "protocol", "record", "log", "replication", "coordinator", "metadata");
+      Set.of(
+          "environment",
+          "protocol",
+          "record",
+          "log",
+          "replication",
+          "remotelog",
+          "mirrorsource",
+          "coordinator",
+          "config",
+          "metadata");
   private static final Set<String> OUTSIDE_CORE =
       Set.of(
           "network",
+          "security",
           "broker",
+          "backup",
+          "mirror",
+          "schedule",
           "client",
           "cli",
           "console",
@@ -34,7 +48,7 @@ final class LayeringRule implements JavaRule {
   private static final Map<String, Set<String>> NEVER =
       Map.of(
           "metadata", Set.of("log", "replication", "coordinator"),
-          "coordinator", Set.of("log", "replication", "metadata"));
+          "coordinator", Set.of("log", "replication", "config", "metadata"));
 
   @Override
   public List<Finding> check(JavaSource source) {

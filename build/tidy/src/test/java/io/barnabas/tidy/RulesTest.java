@@ -64,7 +64,7 @@ class RulesTest {
   @Test
   void imports_against_the_layers_are_found() {
     LayeringRule rule = new LayeringRule();
-    assertThat(rule.check(core("import io.barnabas.broker.Main; class A {}"))).hasSize(1);
+    assertThat(rule.check(core("import io.barnabas.server.Main; class A {}"))).hasSize(1);
     assertThat(rule.check(core("import io.netty.channel.Channel; class A {}"))).hasSize(1);
     assertThat(rule.check(core("import org.apache.kafka.common.Uuid; class A {}"))).hasSize(1);
     assertThat(rule.check(core("import io.barnabas.record.RecordBatch; class A {}"))).isEmpty();

@@ -1,9 +1,9 @@
 package io.barnabas.client;
 
 import io.barnabas.client.network.BrokerAddress;
-import io.barnabas.network.login.ClientSecurity;
-import io.barnabas.network.login.InvalidLoginException;
-import io.barnabas.network.tls.InvalidTlsException;
+import io.barnabas.client.network.ClientSecurity;
+import io.barnabas.security.login.InvalidLoginException;
+import io.barnabas.security.tls.InvalidTlsException;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 

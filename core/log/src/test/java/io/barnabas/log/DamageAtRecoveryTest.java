@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
-import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.directory.MetaPropertiesBackup;
 import io.barnabas.log.segment.DamagedSegmentException;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.RecordBatch;
+import io.barnabas.simulated.SimulatedVolume;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

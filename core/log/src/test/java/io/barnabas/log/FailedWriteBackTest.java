@@ -5,12 +5,12 @@ import static io.barnabas.log.LogFixture.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.environment.simulated.FaultPlan;
-import io.barnabas.environment.simulated.FaultPlan.Fault;
-import io.barnabas.environment.simulated.FaultPlan.Kind;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.journal.JournalTerms;
+import io.barnabas.simulated.FaultPlan;
+import io.barnabas.simulated.FaultPlan.Fault;
+import io.barnabas.simulated.FaultPlan.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

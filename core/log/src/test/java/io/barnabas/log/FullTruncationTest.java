@@ -4,11 +4,11 @@ import static io.barnabas.log.LogFixture.IDENTITY;
 import static io.barnabas.log.LogFixture.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.simulated.FaultPlan;
-import io.barnabas.environment.simulated.FaultPlan.Fault;
-import io.barnabas.environment.simulated.FaultPlan.Kind;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.integrity.Corruption;
+import io.barnabas.simulated.FaultPlan;
+import io.barnabas.simulated.FaultPlan.Fault;
+import io.barnabas.simulated.FaultPlan.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.simulated.DiskCaps;
-import io.barnabas.environment.simulated.FaultPlan;
-import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.journal.JournalInspection;
 import io.barnabas.log.journal.JournalTerms;
+import io.barnabas.simulated.DiskCaps;
+import io.barnabas.simulated.FaultPlan;
+import io.barnabas.simulated.FaultPlan.Fault;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

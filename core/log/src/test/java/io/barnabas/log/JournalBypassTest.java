@@ -3,12 +3,12 @@ package io.barnabas.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.environment.simulated.FaultPlan;
-import io.barnabas.environment.simulated.FaultPlan.Fault;
-import io.barnabas.environment.simulated.FaultPlan.Kind;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.log.segment.DamagedSegmentException;
 import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.simulated.FaultPlan;
+import io.barnabas.simulated.FaultPlan.Fault;
+import io.barnabas.simulated.FaultPlan.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.barnabas.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.record.RecordBatch;
+import io.barnabas.simulated.SeededRandomness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

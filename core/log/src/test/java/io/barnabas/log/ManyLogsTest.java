@@ -5,9 +5,9 @@ import static io.barnabas.log.LogFixture.DATA;
 import static io.barnabas.log.LogFixture.IDENTITY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.simulated.FaultPlan.Fault;
-import io.barnabas.environment.simulated.FaultPlan.Kind;
-import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.simulated.FaultPlan.Fault;
+import io.barnabas.simulated.FaultPlan.Kind;
+import io.barnabas.simulated.SeededRandomness;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

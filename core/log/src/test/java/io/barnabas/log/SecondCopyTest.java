@@ -3,13 +3,13 @@ package io.barnabas.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.Lane;
-import io.barnabas.environment.simulated.FaultPlan;
-import io.barnabas.environment.simulated.FaultPlan.Fault;
-import io.barnabas.environment.simulated.FaultPlan.Kind;
 import io.barnabas.log.compaction.CleanerLimits;
 import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.simulated.FaultPlan;
+import io.barnabas.simulated.FaultPlan.Fault;
+import io.barnabas.simulated.FaultPlan.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.barnabas.metadata;
 
 import io.barnabas.environment.Transport;
-import io.barnabas.environment.simulated.SimulatedProcess;
-import io.barnabas.environment.simulated.SimulatedShard;
-import io.barnabas.environment.simulated.SimulatedVolume;
-import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulated.SimulatedProcess;
+import io.barnabas.simulated.SimulatedShard;
+import io.barnabas.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedWorld;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

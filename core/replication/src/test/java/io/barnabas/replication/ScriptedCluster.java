@@ -1,8 +1,6 @@
 package io.barnabas.replication;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.simulated.SimulatedProcess;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
@@ -13,6 +11,8 @@ import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.simulated.SimulatedProcess;
+import io.barnabas.simulated.SimulatedWorld;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

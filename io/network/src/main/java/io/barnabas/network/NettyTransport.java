@@ -12,9 +12,9 @@ import io.barnabas.environment.Transport.Listening;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Tasks;
-import io.barnabas.network.tls.TlsCapableTransport;
 import io.barnabas.network.tls.TlsContext;
-import io.barnabas.network.tls.TlsSettings;
+import io.barnabas.security.tls.TlsCapableTransport;
+import io.barnabas.security.tls.TlsSettings;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
@@ -90,7 +90,7 @@ public final class NettyTransport implements TlsCapableTransport {
   /**
    * This transport with TLS below its connections. Settings and files that change are read again.
    *
-   * @throws io.barnabas.network.tls.InvalidTlsException if a key or certificate can't be read
+   * @throws io.barnabas.security.tls.InvalidTlsException if a key or certificate can't be read
    */
   @Override
   public Transport withTls(Supplier<TlsSettings> settings) {

@@ -1,8 +1,8 @@
 package io.barnabas.network;
 
-import io.barnabas.network.tls.TlsSettings;
 import io.barnabas.network.tls.issue.Authority;
 import io.barnabas.network.tls.issue.Identity;
+import io.barnabas.security.tls.TlsSettings;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;

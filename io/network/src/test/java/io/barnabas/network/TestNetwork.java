@@ -12,7 +12,7 @@ import io.barnabas.environment.Transport.FrameHandler;
 import io.barnabas.environment.Transport.Listening;
 import io.barnabas.environment.real.SystemClock;
 import io.barnabas.environment.real.SystemRandomness;
-import io.barnabas.network.tls.TlsSettings;
+import io.barnabas.security.tls.TlsSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

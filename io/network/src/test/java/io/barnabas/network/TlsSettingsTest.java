@@ -3,10 +3,10 @@ package io.barnabas.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.network.tls.InvalidTlsException;
-import io.barnabas.network.tls.JdkTls;
 import io.barnabas.network.tls.TlsContext;
-import io.barnabas.network.tls.TlsSettings;
+import io.barnabas.security.tls.InvalidTlsException;
+import io.barnabas.security.tls.JdkTls;
+import io.barnabas.security.tls.TlsSettings;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslEngine;

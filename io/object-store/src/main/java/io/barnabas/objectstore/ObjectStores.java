@@ -1,7 +1,7 @@
 package io.barnabas.objectstore;
 
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.ObjectStore;
-import io.barnabas.metadata.config.BrokerConfig;
 import java.util.Optional;
 
 /** Opens the store that {@code remote.storage.url} names. */

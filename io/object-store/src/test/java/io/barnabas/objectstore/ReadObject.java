@@ -2,10 +2,10 @@ package io.barnabas.objectstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;

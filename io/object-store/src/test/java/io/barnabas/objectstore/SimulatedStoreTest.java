@@ -1,8 +1,8 @@
 package io.barnabas.objectstore;
 
 import io.barnabas.environment.ObjectStore;
-import io.barnabas.environment.simulated.SimulatedObjectStore;
-import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulated.SimulatedObjectStore;
+import io.barnabas.simulated.SimulatedWorld;
 import java.util.concurrent.CompletionStage;
 
 class SimulatedStoreTest extends ObjectStoreContract {

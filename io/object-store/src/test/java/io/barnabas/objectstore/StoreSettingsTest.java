@@ -3,7 +3,7 @@ package io.barnabas.objectstore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.config.InvalidConfigException;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

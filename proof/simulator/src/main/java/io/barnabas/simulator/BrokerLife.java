@@ -2,8 +2,8 @@ package io.barnabas.simulator;
 
 import io.barnabas.broker.Broker;
 import io.barnabas.broker.security.Network;
-import io.barnabas.environment.simulated.SimulatedProcess;
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.simulated.SimulatedProcess;
 import org.jspecify.annotations.Nullable;
 
 /** One life of a broker, in a process of its own: its start and its stop must go well. */

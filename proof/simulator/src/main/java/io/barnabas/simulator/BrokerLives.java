@@ -1,12 +1,12 @@
 package io.barnabas.simulator;
 
-import io.barnabas.environment.simulated.FaultPlan;
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedProcess;
-import io.barnabas.environment.simulated.SimulatedVolume;
-import io.barnabas.environment.simulated.SimulatedWorld;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
+import io.barnabas.simulated.FaultPlan;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedProcess;
+import io.barnabas.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedWorld;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.barnabas.simulator;
 
-import io.barnabas.environment.simulated.FaultPlan;
-import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.simulated.FaultPlan;
+import io.barnabas.simulated.SeededRandomness;
 import java.io.IOException;
 
 /**

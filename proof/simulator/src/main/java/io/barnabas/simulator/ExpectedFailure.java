@@ -1,7 +1,7 @@
 package io.barnabas.simulator;
 
-import io.barnabas.environment.simulated.CrashedException;
 import io.barnabas.log.LogException;
+import io.barnabas.simulated.CrashedException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,14 @@
 package io.barnabas.simulator;
 
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedShard;
-import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.log.segment.TailMemory;
 import io.barnabas.log.write.ShardJournal;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedShard;
+import io.barnabas.simulated.SimulatedVolume;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;

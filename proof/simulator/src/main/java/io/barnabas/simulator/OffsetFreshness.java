@@ -1,13 +1,13 @@
 package io.barnabas.simulator;
 
 import io.barnabas.broker.cluster.InternalTopics;
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.OffsetFetchRequest;
 import io.barnabas.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.barnabas.protocol.message.OffsetFetchResponse;
 import io.barnabas.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedWorld;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

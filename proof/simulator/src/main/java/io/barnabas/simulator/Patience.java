@@ -1,7 +1,7 @@
 package io.barnabas.simulator;
 
-import io.barnabas.environment.simulated.SimulatedProcess;
-import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulated.SimulatedProcess;
+import io.barnabas.simulated.SimulatedWorld;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package io.barnabas.simulator;
 
-import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.simulated.SeededRandomness;
 
 /** Whoever uses a broker through its lives, and is told of them. */
 public interface Population {

@@ -1,6 +1,6 @@
 package io.barnabas.simulator;
 
-import io.barnabas.environment.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedVolume;
 import io.barnabas.simulator.batch.BatchFormat;
 import io.barnabas.simulator.batch.SeenBatch;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.barnabas.simulator;
 
-import io.barnabas.environment.simulated.CrashedException;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.simulated.CrashedException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;

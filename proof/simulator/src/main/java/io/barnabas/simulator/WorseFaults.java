@@ -1,6 +1,6 @@
 package io.barnabas.simulator;
 
-import io.barnabas.environment.simulated.FaultPlan;
+import io.barnabas.simulated.FaultPlan;
 
 /** Faults with a flaw on top of them, to see that the flaw is found. */
 public record WorseFaults(FaultPlan flaw, FaultPlan plan) implements FaultPlan {

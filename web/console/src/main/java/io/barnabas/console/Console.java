@@ -1,7 +1,5 @@
 package io.barnabas.console;
 
-import io.barnabas.console.figures.ConsoleHost;
-import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.login.Administrator;
 import io.barnabas.console.login.LoginConfig;
 import io.barnabas.console.login.Logins;
@@ -11,6 +9,8 @@ import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.WebServer;
 import io.barnabas.http.Site;
+import io.barnabas.observability.status.ConsoleHost;
+import io.barnabas.observability.status.ObservedBroker;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.barnabas.console;
 
-import io.barnabas.console.figures.AuditEvent;
-import io.barnabas.console.figures.ConsoleHost;
-import io.barnabas.console.login.Accounts;
+import io.barnabas.observability.login.Accounts;
+import io.barnabas.observability.status.AuditEvent;
+import io.barnabas.observability.status.ConsoleHost;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

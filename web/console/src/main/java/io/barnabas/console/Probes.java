@@ -1,14 +1,14 @@
 package io.barnabas.console;
 
 import io.barnabas.console.access.Sight;
-import io.barnabas.console.figures.ObservedBroker;
-import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.login.Administrator;
 import io.barnabas.console.login.Logins;
-import io.barnabas.console.metrics.PrometheusText;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
+import io.barnabas.observability.export.PrometheusText;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.status.ObservedBroker;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;

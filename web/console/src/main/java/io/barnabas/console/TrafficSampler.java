@@ -4,11 +4,11 @@ import io.barnabas.client.ClientException;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.cluster.OffsetGrowth;
-import io.barnabas.console.figures.BrokerTraffic;
-import io.barnabas.console.figures.ObservedCluster;
-import io.barnabas.console.figures.ObservedNode;
 import io.barnabas.console.overview.TrafficHistory;
 import io.barnabas.console.remote.RemoteCluster;
+import io.barnabas.observability.status.BrokerTraffic;
+import io.barnabas.observability.status.ObservedCluster;
+import io.barnabas.observability.status.ObservedNode;
 
 /**
  * Samples a cluster's traffic. It uses the broker's own counters in a single-broker cluster, and

@@ -3,16 +3,16 @@ package io.barnabas.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.config.acl.Operation;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.remote.AddedCluster;
 import io.barnabas.console.remote.ClusterAddress;
 import io.barnabas.console.web.Entrance;
-import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.Visitor;
 import io.barnabas.console.web.WebServer;
 import io.barnabas.http.Site;
-import io.barnabas.metadata.acl.Operation;
+import io.barnabas.observability.web.Permit;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

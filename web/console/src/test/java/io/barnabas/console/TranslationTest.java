@@ -2,8 +2,8 @@ package io.barnabas.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

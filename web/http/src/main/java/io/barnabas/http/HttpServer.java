@@ -1,7 +1,7 @@
 package io.barnabas.http;
 
+import io.barnabas.config.InvalidConfigException;
 import io.barnabas.environment.real.BlockingTask;
-import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.network.GuardedLoop;
 import io.barnabas.network.tls.TlsContext;
 import io.netty.bootstrap.ServerBootstrap;

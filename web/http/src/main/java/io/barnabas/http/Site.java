@@ -1,7 +1,7 @@
 package io.barnabas.http;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.InvalidConfigException;
 import io.barnabas.observability.guard.BrowserGuard;
 import io.netty.handler.ipfilter.IpFilterRuleType;
 import io.netty.handler.ipfilter.IpSubnetFilterRule;

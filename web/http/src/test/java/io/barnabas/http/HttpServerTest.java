@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.environment.task.Defects;
 import io.barnabas.network.tls.TlsContext;
-import io.barnabas.network.tls.TlsSettings;
 import io.barnabas.network.tls.issue.Authority;
 import io.barnabas.network.tls.issue.Identity;
+import io.barnabas.security.tls.TlsSettings;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.io.InputStream;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.client.admin.AclAdmin;
-import io.barnabas.metadata.acl.Operation;
+import io.barnabas.config.acl.Operation;
 import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
 import java.nio.file.Path;
 import java.util.List;

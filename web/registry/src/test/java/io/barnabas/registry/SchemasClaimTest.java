@@ -1,19 +1,19 @@
 package io.barnabas.registry;
 
-import static io.barnabas.metadata.acl.Operation.ALTER;
-import static io.barnabas.metadata.acl.Operation.READ;
-import static io.barnabas.metadata.acl.Operation.WRITE;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+import static io.barnabas.config.acl.Operation.ALTER;
+import static io.barnabas.config.acl.Operation.READ;
+import static io.barnabas.config.acl.Operation.WRITE;
+import static io.barnabas.config.acl.ResourceType.CLUSTER;
+import static io.barnabas.config.acl.ResourceType.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.client.admin.AclAdmin;
-import io.barnabas.metadata.acl.Acl;
-import io.barnabas.metadata.acl.AclFilter;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.Requester;
-import io.barnabas.metadata.acl.ResourcePattern;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Acl;
+import io.barnabas.config.acl.AclFilter;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.Requester;
+import io.barnabas.config.acl.ResourcePattern;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
 import io.barnabas.protocol.message.DescribeAclsRequest;

@@ -2,10 +2,10 @@ package io.barnabas.cli.acls;
 
 import io.barnabas.cli.Console;
 import io.barnabas.client.admin.AclAdmin;
-import io.barnabas.metadata.acl.Acl;
-import io.barnabas.metadata.acl.AclFilter;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Acl;
+import io.barnabas.config.acl.AclFilter;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
 import io.barnabas.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
 import io.barnabas.protocol.message.DescribeAclsRequest;

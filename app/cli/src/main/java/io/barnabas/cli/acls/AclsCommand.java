@@ -2,11 +2,11 @@ package io.barnabas.cli.acls;
 
 import static io.barnabas.cli.OptionChecks.count;
 import static io.barnabas.cli.OptionChecks.require;
-import static io.barnabas.metadata.acl.Operation.CREATE;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
-import static io.barnabas.metadata.acl.Operation.IDEMPOTENT_WRITE;
-import static io.barnabas.metadata.acl.Operation.READ;
-import static io.barnabas.metadata.acl.Operation.WRITE;
+import static io.barnabas.config.acl.Operation.CREATE;
+import static io.barnabas.config.acl.Operation.DESCRIBE;
+import static io.barnabas.config.acl.Operation.IDEMPOTENT_WRITE;
+import static io.barnabas.config.acl.Operation.READ;
+import static io.barnabas.config.acl.Operation.WRITE;
 
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
@@ -14,8 +14,8 @@ import io.barnabas.cli.ControllerOption;
 import io.barnabas.cli.Tool;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.AclAdmin;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

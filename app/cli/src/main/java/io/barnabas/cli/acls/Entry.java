@@ -1,6 +1,6 @@
 package io.barnabas.cli.acls;
 
-import io.barnabas.metadata.acl.Operation;
+import io.barnabas.config.acl.Operation;
 
 /** Who is allowed an operation, or denied it; printed as Kafka's tool does. */
 record Entry(String principal, String host, Operation operation, boolean allows) {

@@ -1,7 +1,7 @@
 package io.barnabas.cli.acls;
 
 import io.barnabas.cli.UsageException;
-import io.barnabas.metadata.acl.Operation;
+import io.barnabas.config.acl.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

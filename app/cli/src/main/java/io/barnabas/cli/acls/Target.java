@@ -1,6 +1,6 @@
 package io.barnabas.cli.acls;
 
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.ResourceType;
 
 /** The resources that ACLs are about, printed as Kafka's tool does. */
 record Target(ResourceType type, String name, PatternKind kind) implements Comparable<Target> {

@@ -1,6 +1,6 @@
 package io.barnabas.cli.acls;
 
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.ResourceType;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;

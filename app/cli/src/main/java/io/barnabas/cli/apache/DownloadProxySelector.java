@@ -1,7 +1,7 @@
 package io.barnabas.cli.apache;
 
-import io.barnabas.network.proxy.ForwardProxy;
-import io.barnabas.network.proxy.Proxies;
+import io.barnabas.security.proxy.ForwardProxy;
+import io.barnabas.security.proxy.Proxies;
 import java.io.IOException;
 import java.net.Authenticator;
 import java.net.PasswordAuthentication;

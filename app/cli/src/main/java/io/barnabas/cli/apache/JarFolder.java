@@ -1,8 +1,8 @@
 package io.barnabas.cli.apache;
 
 import io.barnabas.cli.UsageException;
-import io.barnabas.network.proxy.ForwardProxy;
-import io.barnabas.network.proxy.Proxies;
+import io.barnabas.security.proxy.ForwardProxy;
+import io.barnabas.security.proxy.Proxies;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;

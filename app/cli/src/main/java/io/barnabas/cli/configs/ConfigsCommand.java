@@ -13,7 +13,7 @@ import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigChange;
 import io.barnabas.client.admin.QuotaAdmin;
 import io.barnabas.client.admin.ScramAdmin;
-import io.barnabas.metadata.config.ConfigTable;
+import io.barnabas.config.ConfigTable;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

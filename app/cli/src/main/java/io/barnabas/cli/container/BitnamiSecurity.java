@@ -1,11 +1,11 @@
 package io.barnabas.cli.container;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
+import io.barnabas.config.Listener;
 import io.barnabas.environment.text.ConfigProviders;
 import io.barnabas.environment.text.UserTextException;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
-import io.barnabas.metadata.config.Listener;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

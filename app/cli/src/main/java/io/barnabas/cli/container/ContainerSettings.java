@@ -1,7 +1,7 @@
 package io.barnabas.cli.container;
 
+import io.barnabas.config.SecurityFiles;
 import io.barnabas.environment.text.UserProperties;
-import io.barnabas.metadata.config.SecurityFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

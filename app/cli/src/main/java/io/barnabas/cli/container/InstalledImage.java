@@ -2,7 +2,7 @@ package io.barnabas.cli.container;
 
 import io.barnabas.cli.secure.ContainerSecurity;
 import io.barnabas.client.ClientException;
-import io.barnabas.metadata.config.SecurityFiles;
+import io.barnabas.config.SecurityFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

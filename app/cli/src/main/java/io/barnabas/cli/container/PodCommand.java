@@ -1,6 +1,5 @@
 package io.barnabas.cli.container;
 
-import io.barnabas.broker.console.MetricsPort;
 import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.storage.ServerConfigFile;
@@ -10,12 +9,13 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.network.BrokerConnection;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.console.cluster.HealthReading;
-import io.barnabas.console.figures.ClusterHealth;
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.observability.status.ClusterHealth;
 import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.server.console.MetricsPort;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

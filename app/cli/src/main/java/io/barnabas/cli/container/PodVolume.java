@@ -1,6 +1,6 @@
 package io.barnabas.cli.container;
 
-import io.barnabas.broker.backup.ClusterRestore;
+import io.barnabas.backup.ClusterRestore;
 import io.barnabas.cli.storage.LogDirectories;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
@@ -9,10 +9,10 @@ import io.barnabas.client.admin.LogDirAdmin;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.network.BrokerConnection;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.takeover.MetadataCopy;
 import io.barnabas.objectstore.ObjectStores;
 import io.barnabas.protocol.message.DescribeClusterRequest;

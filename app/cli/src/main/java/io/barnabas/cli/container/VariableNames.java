@@ -1,8 +1,8 @@
 package io.barnabas.cli.container;
 
+import io.barnabas.config.ConfigTable;
 import io.barnabas.environment.text.UserProperties;
 import io.barnabas.environment.text.UserTextException;
-import io.barnabas.metadata.config.ConfigTable;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.console.cluster.Racks;
-import io.barnabas.console.figures.PartitionFaults.Affected;
+import io.barnabas.observability.status.PartitionFaults.Affected;
 import java.util.List;
 
 /** Reports partitions whose replicas could be spread over more racks. */

@@ -2,13 +2,13 @@ package io.barnabas.cli.eagle;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
+import io.barnabas.config.InvalidConfigException;
 import io.barnabas.console.ConsoleConfig;
 import io.barnabas.console.connect.ConnectAddress;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.registry.RegistrySource;
 import io.barnabas.console.remote.ClusterAddress;
 import io.barnabas.http.Site;
-import io.barnabas.metadata.config.InvalidConfigException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;

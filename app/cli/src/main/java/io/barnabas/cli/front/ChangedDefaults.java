@@ -1,8 +1,8 @@
 package io.barnabas.cli.front;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.ConfigDescription;
-import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.ConfigDescription;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.MetadataVersion;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.barnabas.cli.front;
 
 import io.barnabas.broker.takeover.TakeoverPlan;
 import io.barnabas.client.Cluster;
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;

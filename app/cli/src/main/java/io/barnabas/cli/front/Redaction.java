@@ -1,7 +1,7 @@
 package io.barnabas.cli.front;
 
-import io.barnabas.metadata.config.ConfigKey;
-import io.barnabas.metadata.config.ConfigTable;
+import io.barnabas.config.ConfigKey;
+import io.barnabas.config.ConfigTable;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Set;

@@ -2,11 +2,11 @@ package io.barnabas.cli.front;
 
 import io.barnabas.broker.takeover.ZooKeeperCluster;
 import io.barnabas.client.ClientException;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.ZooKeeperSettings;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.text.ShellWord;
 import io.barnabas.log.directory.MetaProperties;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.ZooKeeperSettings;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.takeover.Finding;
 import io.barnabas.zookeeper.Survey;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.metadata;
 
-import io.barnabas.broker.backup.PointRequests;
+import io.barnabas.backup.PointRequests;
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.UsageException;

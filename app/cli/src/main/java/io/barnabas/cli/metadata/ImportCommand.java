@@ -4,7 +4,7 @@ import io.barnabas.cli.Console;
 import io.barnabas.cli.storage.LogDirectories;
 import io.barnabas.cli.storage.ServerConfigFile;
 import io.barnabas.client.ClientException;
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.metadata.image.MetadataReplayException;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.takeover.MetadataCopy;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.metadata;
 
-import io.barnabas.broker.backup.TopicRestore;
+import io.barnabas.backup.TopicRestore;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;

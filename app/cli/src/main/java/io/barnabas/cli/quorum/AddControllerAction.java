@@ -6,7 +6,7 @@ import io.barnabas.cli.storage.LogDirectories;
 import io.barnabas.cli.storage.ServerConfigFile;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AddRaftVoterRequest;
 import io.barnabas.protocol.message.AddRaftVoterResponse;

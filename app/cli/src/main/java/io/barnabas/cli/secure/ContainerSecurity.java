@@ -3,13 +3,13 @@ package io.barnabas.cli.secure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
+import io.barnabas.config.Listener;
+import io.barnabas.config.OpenListeners;
+import io.barnabas.config.SecurityFiles;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.text.UserText;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
-import io.barnabas.metadata.config.Listener;
-import io.barnabas.metadata.config.OpenListeners;
-import io.barnabas.metadata.config.SecurityFiles;
 import io.barnabas.network.tls.issue.Identity;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,11 +2,11 @@ package io.barnabas.cli.secure;
 
 import io.barnabas.cli.Console;
 import io.barnabas.client.ClientException;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.Listener;
 import io.barnabas.environment.text.ShellWord;
 import io.barnabas.environment.text.UserTextException;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.Listener;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.barnabas.cli.secure;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.Listener;
-import io.barnabas.metadata.config.Listener.SecurityProtocol;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.Listener;
+import io.barnabas.config.Listener.SecurityProtocol;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

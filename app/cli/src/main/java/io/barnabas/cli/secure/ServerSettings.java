@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.cli.PropertyLine;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
+import io.barnabas.config.Listener;
 import io.barnabas.environment.text.Encoding;
 import io.barnabas.environment.text.UserProperties;
 import io.barnabas.environment.text.UserText;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
-import io.barnabas.metadata.config.Listener;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.barnabas.cli.storage;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.ClusterConfig;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.ClusterConfig;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.quorum.InitialVoters;
 import io.barnabas.quorum.InitialVoters.Voter;

@@ -1,13 +1,13 @@
 package io.barnabas.cli.storage;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.real.DiskThreads;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.ThreadShard;
 import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.MetaProperties;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.quorum.InitialVoters;

@@ -1,10 +1,10 @@
 package io.barnabas.cli.storage;
 
 import io.barnabas.cli.UsageException;
-import io.barnabas.network.login.Nonces;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.login.ScramCredential;
 import io.barnabas.protocol.login.ScramMechanism;
+import io.barnabas.security.login.Nonces;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;

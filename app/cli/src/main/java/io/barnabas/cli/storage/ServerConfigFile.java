@@ -1,10 +1,10 @@
 package io.barnabas.cli.storage;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.ConfigFile;
-import io.barnabas.metadata.config.HostDefaults;
-import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.ConfigFile;
+import io.barnabas.config.HostDefaults;
+import io.barnabas.config.InvalidConfigException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;

@@ -12,7 +12,7 @@ import io.barnabas.client.admin.ReassignmentAdmin;
 import io.barnabas.client.admin.TopicAdmin;
 import io.barnabas.client.admin.TopicDescriber;
 import io.barnabas.client.metadata.TopicView;
-import io.barnabas.metadata.topic.ScheduleSettings;
+import io.barnabas.config.topic.ScheduleSettings;
 import io.barnabas.protocol.ErrorCode;
 import java.util.List;
 import java.util.Objects;

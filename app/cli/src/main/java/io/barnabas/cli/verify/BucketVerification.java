@@ -1,17 +1,17 @@
 package io.barnabas.cli.verify;
 
-import io.barnabas.broker.backup.BackupVerification;
-import io.barnabas.broker.backup.RestorePoint;
+import io.barnabas.backup.BackupVerification;
+import io.barnabas.backup.RestorePoint;
+import io.barnabas.config.BackupConfig;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.real.DiskThreads;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.ThreadShard;
-import io.barnabas.metadata.config.BackupConfig;
 import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.replication.remote.BucketOwner;
-import io.barnabas.replication.remote.RemotePartition;
-import io.barnabas.replication.remote.ShardStore;
+import io.barnabas.remotelog.BucketOwner;
+import io.barnabas.remotelog.RemotePartition;
+import io.barnabas.remotelog.ShardStore;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

@@ -20,7 +20,7 @@ import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.log.segment.SwapFiles;
 import io.barnabas.metadata.store.MetadataLogCheck;
 import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.replication.remote.RemoteCheckpoint;
+import io.barnabas.remotelog.RemoteCheckpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

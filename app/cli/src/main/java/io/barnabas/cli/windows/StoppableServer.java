@@ -1,8 +1,8 @@
 package io.barnabas.cli.windows;
 
 import io.barnabas.cli.windows.RunningServers.Server;
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.PropertiesText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

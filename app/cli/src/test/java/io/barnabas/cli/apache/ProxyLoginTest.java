@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.barnabas.cli.Tool;
 import io.barnabas.console.outgoing.HttpCaller;
 import io.barnabas.console.outgoing.Url;
-import io.barnabas.network.login.OAuthEndpoint;
+import io.barnabas.security.login.OAuthEndpoint;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

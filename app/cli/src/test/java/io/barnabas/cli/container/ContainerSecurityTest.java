@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.cli.ToolRun;
 import io.barnabas.cli.secure.SecureCommand;
 import io.barnabas.environment.text.UserProperties;
-import io.barnabas.network.tls.PemText;
+import io.barnabas.security.tls.PemText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

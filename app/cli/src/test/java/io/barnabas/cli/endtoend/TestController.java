@@ -1,8 +1,8 @@
 package io.barnabas.cli.endtoend;
 
 import io.barnabas.broker.BrokerProcess;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

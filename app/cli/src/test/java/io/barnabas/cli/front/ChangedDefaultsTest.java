@@ -2,8 +2,8 @@ package io.barnabas.cli.front;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.metadata.image.ClusterImage;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.barnabas.cli.secure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.config.SecurityFiles;
+import io.barnabas.config.SecurityFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

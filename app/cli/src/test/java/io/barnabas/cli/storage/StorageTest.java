@@ -3,12 +3,12 @@ package io.barnabas.cli.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.ToolRun;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.environment.real.DiskThreads;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.ThreadShard;
 import io.barnabas.log.directory.DirectorySurvey;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ScramUsers;

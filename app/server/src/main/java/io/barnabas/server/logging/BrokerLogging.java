@@ -1,6 +1,6 @@
 package io.barnabas.server.logging;
 
-import io.barnabas.metadata.config.LoggingConfig;
+import io.barnabas.config.LoggingConfig;
 import io.barnabas.observability.logging.DroppedLines;
 import io.barnabas.observability.logging.LogLevel;
 import io.barnabas.observability.logging.LogLevels;

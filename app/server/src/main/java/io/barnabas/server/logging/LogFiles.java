@@ -3,8 +3,8 @@ package io.barnabas.server.logging;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.LoggingConfig;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.LoggingConfig;
 import io.barnabas.observability.logging.LogFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.barnabas.server.logging;
 
-import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.config.InvalidConfigException;
 import io.barnabas.observability.logging.LogLevel;
 import io.barnabas.observability.logging.LogLevels;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.barnabas.server.logging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.metadata.config.LoggingConfig;
+import io.barnabas.config.LoggingConfig;
 import io.barnabas.observability.logging.LogEvent;
 import io.barnabas.observability.logging.LogFormat;
 import io.barnabas.observability.logging.LogLevel;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.LoggingConfig;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.LoggingConfig;
 import io.barnabas.observability.logging.LogEvent;
 import io.barnabas.observability.logging.LogFormat;
 import io.barnabas.observability.logging.LogLevel;

@@ -2,9 +2,9 @@ package io.barnabas.server.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
-import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
+import io.barnabas.config.PropertiesText;
 import io.barnabas.observability.logging.LogLevel;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.broker.simulated.SimulatedCluster;
-import io.barnabas.console.figures.RemoteStatus;
+import io.barnabas.observability.status.RemoteStatus;
 import io.barnabas.protocol.message.AlterConfigsRequest;
 import io.barnabas.protocol.message.AlterConfigsResponse;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.primitive.RawTaggedField;
-import io.barnabas.replication.remote.BucketOwner;
+import io.barnabas.remotelog.BucketOwner;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.barnabas.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.broker.backup.PointRequests;
-import io.barnabas.broker.backup.RestorePoint;
+import io.barnabas.backup.PointRequests;
+import io.barnabas.backup.RestorePoint;
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.WireClient;

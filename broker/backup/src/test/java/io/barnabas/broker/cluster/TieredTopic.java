@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.WireClient;
-import io.barnabas.environment.simulated.SimulatedObjectStore;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DeleteRecordsRequest;
@@ -13,6 +12,7 @@ import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.message.ListOffsetsRequest;
 import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.simulated.SimulatedObjectStore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

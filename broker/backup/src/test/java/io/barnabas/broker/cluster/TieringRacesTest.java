@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.Warnings;
-import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.replication.remote.Attempt;
-import io.barnabas.replication.remote.Catalog;
-import io.barnabas.replication.remote.Extent;
-import io.barnabas.replication.remote.RemotePartition;
+import io.barnabas.remotelog.Attempt;
+import io.barnabas.remotelog.Catalog;
+import io.barnabas.remotelog.Extent;
+import io.barnabas.remotelog.RemotePartition;
+import io.barnabas.simulated.FaultPlan;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

@@ -1,15 +1,15 @@
 package io.barnabas.broker.access;
 
-import io.barnabas.console.figures.AuditEvent;
+import io.barnabas.config.acl.Acls;
+import io.barnabas.config.acl.Authorizer;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.Requester;
+import io.barnabas.config.acl.ResourceType;
+import io.barnabas.config.acl.UserGroups;
 import io.barnabas.environment.Shard;
-import io.barnabas.metadata.acl.Acls;
-import io.barnabas.metadata.acl.Authorizer;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.Requester;
-import io.barnabas.metadata.acl.ResourceType;
-import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.observability.status.AuditEvent;
 import io.barnabas.plugin.Asker;
 import io.barnabas.plugin.ExternalAuthorizer;
 import io.barnabas.plugin.Plugins;

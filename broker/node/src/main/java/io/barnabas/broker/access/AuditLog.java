@@ -1,10 +1,10 @@
 package io.barnabas.broker.access;
 
-import io.barnabas.console.figures.AuditEvent;
-import io.barnabas.console.figures.AuditEvent.Kind;
+import io.barnabas.config.acl.Requester;
 import io.barnabas.environment.Shard;
-import io.barnabas.metadata.acl.Requester;
 import io.barnabas.observability.logging.LogLevels;
+import io.barnabas.observability.status.AuditEvent;
+import io.barnabas.observability.status.AuditEvent.Kind;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -3,9 +3,9 @@ package io.barnabas.broker.access;
 import static io.barnabas.broker.access.ApiPermissions.TO_SUBSCRIBE;
 import static io.barnabas.environment.task.Stages.outcome;
 
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.environment.Shard;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.plugin.Asker;
 import io.barnabas.plugin.ExternalAuthorizer;
 import io.barnabas.plugin.ExternalAuthorizer.Audit;

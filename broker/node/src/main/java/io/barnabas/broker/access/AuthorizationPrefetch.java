@@ -1,11 +1,11 @@
 package io.barnabas.broker.access;
 
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+import static io.barnabas.config.acl.ResourceType.CLUSTER;
+import static io.barnabas.config.acl.ResourceType.CLUSTER_NAME;
+import static io.barnabas.config.acl.ResourceType.TOPIC;
 
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.plugin.ExternalAuthorizer.Audit;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.Principal;

@@ -1,11 +1,11 @@
 package io.barnabas.broker.access;
 
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
-import static io.barnabas.metadata.acl.ResourceType.GROUP;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+import static io.barnabas.config.acl.ResourceType.CLUSTER;
+import static io.barnabas.config.acl.ResourceType.CLUSTER_NAME;
+import static io.barnabas.config.acl.ResourceType.GROUP;
+import static io.barnabas.config.acl.ResourceType.TOPIC;
 
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;

@@ -4,11 +4,11 @@ import static io.barnabas.broker.access.ApiPermissions.TO_SUBSCRIBE;
 import static io.barnabas.broker.access.RequiredPermissions.on;
 import static io.barnabas.broker.access.RequiredPermissions.onEach;
 import static io.barnabas.broker.access.RequiredPermissions.onTopics;
-import static io.barnabas.metadata.acl.Operation.DELETE;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
-import static io.barnabas.metadata.acl.Operation.READ;
-import static io.barnabas.metadata.acl.ResourceType.GROUP;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+import static io.barnabas.config.acl.Operation.DELETE;
+import static io.barnabas.config.acl.Operation.DESCRIBE;
+import static io.barnabas.config.acl.Operation.READ;
+import static io.barnabas.config.acl.ResourceType.GROUP;
+import static io.barnabas.config.acl.ResourceType.TOPIC;
 
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest;

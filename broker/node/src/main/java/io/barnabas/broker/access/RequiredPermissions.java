@@ -1,7 +1,7 @@
 package io.barnabas.broker.access;
 
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.function.BiPredicate;

@@ -1,9 +1,9 @@
 package io.barnabas.broker.access;
 
-import io.barnabas.console.figures.AuditEvent.Kind;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.Requester;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.Requester;
+import io.barnabas.config.acl.ResourceType;
+import io.barnabas.observability.status.AuditEvent.Kind;
 import io.barnabas.plugin.ExternalAuthorizer.Audit;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;

@@ -1,11 +1,11 @@
 package io.barnabas.broker.access;
 
-import io.barnabas.console.web.Permit;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
+import io.barnabas.config.topic.ScheduleSettings;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
-import io.barnabas.metadata.topic.ScheduleSettings;
+import io.barnabas.observability.web.Permit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 

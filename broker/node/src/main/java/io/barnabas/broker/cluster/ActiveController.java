@@ -3,12 +3,12 @@ package io.barnabas.broker.cluster;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.storage.LogDirs;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.controller.ControllerLink;

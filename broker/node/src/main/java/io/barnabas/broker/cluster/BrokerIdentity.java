@@ -2,11 +2,11 @@ package io.barnabas.broker.cluster;
 
 import io.barnabas.broker.feature.NodeFeatures;
 import io.barnabas.broker.storage.LogDirs;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.Listener;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.real.FileRules;
 import io.barnabas.log.directory.LogDirectory;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.BrokerRegistration;

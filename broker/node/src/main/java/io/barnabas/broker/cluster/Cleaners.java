@@ -2,6 +2,7 @@ package io.barnabas.broker.cluster;
 
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
+import io.barnabas.config.StorageConfig;
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
@@ -9,7 +10,6 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.log.compaction.CleanerLimits;
 import io.barnabas.log.compaction.CleanerPool;
 import io.barnabas.log.compaction.CleanerSchedule;
-import io.barnabas.metadata.config.StorageConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,10 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.Listener;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.FeatureRange;

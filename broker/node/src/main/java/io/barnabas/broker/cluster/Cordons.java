@@ -1,8 +1,8 @@
 package io.barnabas.broker.cluster;
 
 import io.barnabas.broker.storage.LogDirs;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.StorageConfig;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.StorageConfig;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;

@@ -1,13 +1,13 @@
 package io.barnabas.broker.cluster;
 
 import io.barnabas.broker.takeover.ZooKeeperCluster;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.InvalidConfigException;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.directory.MetaProperties;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.RequestChannel;

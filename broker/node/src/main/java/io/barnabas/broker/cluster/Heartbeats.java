@@ -1,12 +1,12 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.EarlyVerdict;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.BrokerRegistration;

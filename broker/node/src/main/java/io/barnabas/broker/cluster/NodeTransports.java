@@ -1,8 +1,8 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Transport;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.objectstore.ObjectStores;
 import io.barnabas.plugin.Plugins;

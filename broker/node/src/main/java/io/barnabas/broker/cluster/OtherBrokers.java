@@ -2,10 +2,10 @@ package io.barnabas.broker.cluster;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;

@@ -2,10 +2,10 @@ package io.barnabas.broker.cluster;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Tasks;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.net.InetSocketAddress;

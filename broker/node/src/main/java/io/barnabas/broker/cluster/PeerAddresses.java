@@ -1,7 +1,7 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Transport;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.BrokerRegistration.Endpoint;

@@ -1,10 +1,10 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.session.BrokerProbe;

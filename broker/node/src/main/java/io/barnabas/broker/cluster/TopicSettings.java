@@ -1,9 +1,9 @@
 package io.barnabas.broker.cluster;
 
 import io.barnabas.broker.feature.NodeFeatures;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.ConfigTable;
-import io.barnabas.metadata.config.TopicConfig;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.ConfigTable;
+import io.barnabas.config.TopicConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;

@@ -1,13 +1,13 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.config.TieringConfig;
+import io.barnabas.config.TopicConfig;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogConfig.Compaction;
 import io.barnabas.log.LogConfig.Flush;
 import io.barnabas.log.LogConfig.Messages;
 import io.barnabas.log.LogConfig.Retention;
 import io.barnabas.log.LogConfig.Segments;
-import io.barnabas.metadata.config.TieringConfig;
-import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.ReplicaSet;
 import io.barnabas.record.CompressionType;

@@ -1,7 +1,6 @@
 package io.barnabas.broker.console;
 
 import io.barnabas.client.network.ResponseTooLargeException;
-import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.FileSlice;
@@ -10,6 +9,7 @@ import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.FrameHandler;
+import io.barnabas.observability.status.ConsoleMemory;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;

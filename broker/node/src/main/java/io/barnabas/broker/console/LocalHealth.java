@@ -1,21 +1,21 @@
 package io.barnabas.broker.console;
 
 import static io.barnabas.broker.cluster.ClusterMember.MAX_SILENCE_MS;
-import static io.barnabas.console.figures.ClusterHealth.NO_CONTROLLER;
+import static io.barnabas.observability.status.ClusterHealth.NO_CONTROLLER;
 
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.LastResult;
 import io.barnabas.broker.metrics.BrokerMetrics;
-import io.barnabas.console.figures.ClusterHealth;
-import io.barnabas.console.figures.ClusterHealth.Quorum;
-import io.barnabas.console.figures.PartitionFaults;
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.observability.status.ClusterHealth;
+import io.barnabas.observability.status.ClusterHealth.Quorum;
+import io.barnabas.observability.status.PartitionFaults;
 import io.barnabas.quorum.QuorumStore;
 import io.barnabas.zookeeper.ZooKeeperStore;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.barnabas.broker.controller;
 
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.metadata.config.Listener;
+import io.barnabas.config.Listener;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeClusterRequest;

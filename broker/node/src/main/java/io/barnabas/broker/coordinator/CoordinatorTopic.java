@@ -1,9 +1,9 @@
 package io.barnabas.broker.coordinator;
 
 import io.barnabas.broker.cluster.InternalTopics;
-import io.barnabas.metadata.config.CoordinatorConfig;
-import io.barnabas.metadata.config.ShareConfig;
-import io.barnabas.metadata.config.TransactionTerms;
+import io.barnabas.config.CoordinatorConfig;
+import io.barnabas.config.ShareConfig;
+import io.barnabas.config.TransactionTerms;
 import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;

@@ -2,6 +2,8 @@ package io.barnabas.broker.coordinator;
 
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.request.Call;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.coordinator.runtime.CoordinatorRuntime;
 import io.barnabas.coordinator.runtime.Decision;
@@ -9,8 +11,6 @@ import io.barnabas.coordinator.runtime.StateMachine;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.record.TransactionMarker;
 import java.util.List;

@@ -3,11 +3,11 @@ package io.barnabas.broker.coordinator;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.config.ClusterConfig;
 import io.barnabas.coordinator.runtime.CoordinatorLog;
 import io.barnabas.coordinator.runtime.RecordDialect;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LogConfig;
-import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.CompressionType;

@@ -1,7 +1,7 @@
 package io.barnabas.broker.feature;
 
-import io.barnabas.console.figures.MirrorLinkMetrics;
 import io.barnabas.observability.metrics.MetricSource;
+import io.barnabas.observability.status.MirrorLinkMetrics;
 import java.util.List;
 import java.util.Map;
 

@@ -1,8 +1,8 @@
 package io.barnabas.broker.fetch;
 
 import static io.barnabas.broker.access.ApiPermissions.operationOn;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+import static io.barnabas.config.acl.ResourceType.CLUSTER;
+import static io.barnabas.config.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.handler.LeaderHints;
@@ -11,11 +11,11 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.Requester;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ApiKey;

@@ -1,10 +1,10 @@
 package io.barnabas.broker.group;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.CoordinatorConfig;
+import io.barnabas.config.GroupValues;
 import io.barnabas.coordinator.group.consumer.ConsumerGroupSettings;
 import io.barnabas.coordinator.group.consumer.MigrationPolicy;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.CoordinatorConfig;
-import io.barnabas.metadata.config.GroupValues;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;

@@ -1,5 +1,8 @@
 package io.barnabas.broker.group;
 
+import io.barnabas.config.CoordinatorConfig;
+import io.barnabas.config.GroupValues;
+import io.barnabas.config.InvalidConfigException;
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.member.MemberSettings;
 import io.barnabas.coordinator.group.share.ShareGroups;
@@ -7,9 +10,6 @@ import io.barnabas.coordinator.group.streams.StreamsGroups;
 import io.barnabas.coordinator.group.streams.StreamsSettings;
 import io.barnabas.coordinator.group.streams.task.StickyAssignor;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
-import io.barnabas.metadata.config.CoordinatorConfig;
-import io.barnabas.metadata.config.GroupValues;
-import io.barnabas.metadata.config.InvalidConfigException;
 import java.util.List;
 
 /**

@@ -1,5 +1,7 @@
 package io.barnabas.broker.group;
 
+import io.barnabas.config.CoordinatorConfig;
+import io.barnabas.config.InvalidConfigException;
 import io.barnabas.coordinator.group.GroupConfig;
 import io.barnabas.coordinator.group.assignor.PartitionAssignor;
 import io.barnabas.coordinator.group.assignor.RangeAssignor;
@@ -7,8 +9,6 @@ import io.barnabas.coordinator.group.assignor.UniformAssignor;
 import io.barnabas.coordinator.group.classic.ClassicConfig;
 import io.barnabas.coordinator.group.consumer.ConsumerProtocol;
 import io.barnabas.coordinator.group.offset.OffsetConfig;
-import io.barnabas.metadata.config.CoordinatorConfig;
-import io.barnabas.metadata.config.InvalidConfigException;
 
 /** Reads the settings of a broker's group coordinators. */
 final class GroupSettings {

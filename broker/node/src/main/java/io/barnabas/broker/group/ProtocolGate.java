@@ -1,9 +1,9 @@
 package io.barnabas.broker.group;
 
 import io.barnabas.broker.request.Call;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.protocol.ErrorCode;

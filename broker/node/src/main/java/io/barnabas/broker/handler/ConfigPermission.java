@@ -2,7 +2,7 @@ package io.barnabas.broker.handler;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.handler.mirror.MirrorRequests;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.mirror.MirrorWire;

@@ -3,7 +3,7 @@ package io.barnabas.broker.handler;
 import static io.barnabas.broker.access.ApiPermissions.TO_COPY_TOPICS;
 import static io.barnabas.broker.access.ApiPermissions.TO_CREATE_TOPIC;
 import static io.barnabas.broker.access.ApiPermissions.TO_SEE_NEW_CONFIGS;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+import static io.barnabas.config.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.access.Sifted;

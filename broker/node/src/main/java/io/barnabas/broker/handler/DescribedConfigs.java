@@ -1,9 +1,9 @@
 package io.barnabas.broker.handler;
 
 import io.barnabas.broker.request.Call;
-import io.barnabas.metadata.config.ConfigEntry;
-import io.barnabas.metadata.config.ConfigKey;
-import io.barnabas.metadata.config.ConfigSource;
+import io.barnabas.config.ConfigEntry;
+import io.barnabas.config.ConfigKey;
+import io.barnabas.config.ConfigSource;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeConfigsRequest;

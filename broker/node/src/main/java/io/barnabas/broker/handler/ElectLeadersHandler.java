@@ -2,7 +2,7 @@ package io.barnabas.broker.handler;
 
 import static io.barnabas.broker.access.ApiPermissions.operationOn;
 import static io.barnabas.broker.handler.ControllerRequestHandler.submitting;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
+import static io.barnabas.config.acl.ResourceType.CLUSTER;
 
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.request.ApiHandler;

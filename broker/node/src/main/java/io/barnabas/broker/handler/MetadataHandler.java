@@ -1,8 +1,8 @@
 package io.barnabas.broker.handler;
 
 import static io.barnabas.broker.access.ApiPermissions.TO_CREATE_TOPIC;
+import static io.barnabas.config.acl.ResourceType.TOPIC;
 import static io.barnabas.environment.task.Stages.recovery;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.PendingChanges;
 import io.barnabas.broker.access.Rights;
@@ -12,9 +12,9 @@ import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.coordinator.CoordinatorTopic;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.TopicNameRules;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;

@@ -5,8 +5,8 @@ import static io.barnabas.broker.access.ApiPermissions.TO_ACT_AS_BROKER;
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.console.figures.DiskUsage;
-import io.barnabas.console.figures.SyncTimes;
+import io.barnabas.observability.status.DiskUsage;
+import io.barnabas.observability.status.SyncTimes;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import java.util.List;
 

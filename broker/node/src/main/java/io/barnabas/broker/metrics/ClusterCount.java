@@ -1,11 +1,11 @@
 package io.barnabas.broker.metrics;
 
-import io.barnabas.console.figures.ClusterFigures;
-import io.barnabas.console.figures.ReplicaFigures;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.observability.status.ClusterFigures;
+import io.barnabas.observability.status.ReplicaFigures;
 import java.util.List;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
 package io.barnabas.broker.metrics;
 
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Clock;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.controller.ControllerObserver;
 import io.barnabas.metadata.controller.ImageListener;

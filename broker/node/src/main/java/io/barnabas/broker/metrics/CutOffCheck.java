@@ -2,10 +2,10 @@ package io.barnabas.broker.metrics;
 
 import static io.barnabas.environment.task.Stages.outcome;
 
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.BrokerRegistration.Endpoint;
 import io.barnabas.metadata.session.BrokerProbe.Result;

@@ -1,9 +1,9 @@
 package io.barnabas.broker.metrics;
 
-import io.barnabas.console.figures.GroupActivity;
 import io.barnabas.coordinator.group.GroupMetrics;
 import io.barnabas.coordinator.group.GroupType;
 import io.barnabas.coordinator.runtime.CoordinatorMetrics;
+import io.barnabas.observability.status.GroupActivity;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 

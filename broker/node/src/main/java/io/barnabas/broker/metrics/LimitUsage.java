@@ -1,14 +1,14 @@
 package io.barnabas.broker.metrics;
 
 import io.barnabas.broker.cluster.LastResult;
-import io.barnabas.console.figures.ObservedBroker;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.ControllerLimits;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricWriter;
+import io.barnabas.observability.status.ObservedBroker;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.barnabas.broker.metrics;
 
 import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Shard;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.quorum.QuorumStore;

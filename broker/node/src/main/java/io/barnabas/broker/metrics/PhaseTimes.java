@@ -1,6 +1,6 @@
 package io.barnabas.broker.metrics;
 
-import io.barnabas.console.figures.RequestFigures;
+import io.barnabas.observability.status.RequestFigures;
 
 /** Records the duration of each phase for one kind of request. Confined to one shard. */
 final class PhaseTimes {

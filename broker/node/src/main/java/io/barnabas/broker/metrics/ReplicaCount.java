@@ -2,12 +2,12 @@ package io.barnabas.broker.metrics;
 
 import io.barnabas.broker.partition.ReplicaStatus;
 import io.barnabas.broker.partition.ShardPartitions;
-import io.barnabas.console.figures.PartitionFigures;
-import io.barnabas.console.figures.ReplicaMetrics;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.ReplicaSet;
+import io.barnabas.observability.status.PartitionFigures;
+import io.barnabas.observability.status.ReplicaMetrics;
 import io.barnabas.replication.RemoteLog;
 import java.util.Set;
 

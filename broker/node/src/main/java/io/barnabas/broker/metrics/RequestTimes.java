@@ -1,6 +1,6 @@
 package io.barnabas.broker.metrics;
 
-import io.barnabas.console.figures.RequestFigures;
+import io.barnabas.observability.status.RequestFigures;
 import io.barnabas.protocol.ApiKey;
 import java.util.HashMap;
 import java.util.Map;

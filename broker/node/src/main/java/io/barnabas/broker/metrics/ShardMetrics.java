@@ -1,10 +1,10 @@
 package io.barnabas.broker.metrics;
 
 import io.barnabas.broker.partition.ReplicatedBytes;
-import io.barnabas.console.figures.RequestFigures;
-import io.barnabas.console.figures.Traffic;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.observability.status.RequestFigures;
+import io.barnabas.observability.status.Traffic;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;

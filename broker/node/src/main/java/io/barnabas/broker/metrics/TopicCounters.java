@@ -1,6 +1,6 @@
 package io.barnabas.broker.metrics;
 
-import io.barnabas.console.figures.Traffic;
+import io.barnabas.observability.status.Traffic;
 
 /** Counts what clients write to a topic and read from it. Plain fields, for one shard. */
 final class TopicCounters {

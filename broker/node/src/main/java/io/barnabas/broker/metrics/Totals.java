@@ -1,11 +1,11 @@
 package io.barnabas.broker.metrics;
 
-import io.barnabas.console.figures.GroupCount;
-import io.barnabas.console.figures.PartitionFigures;
-import io.barnabas.console.figures.RequestFigures;
-import io.barnabas.console.figures.Traffic;
 import io.barnabas.observability.metrics.MetricWriter;
 import io.barnabas.observability.metrics.Samples;
+import io.barnabas.observability.status.GroupCount;
+import io.barnabas.observability.status.PartitionFigures;
+import io.barnabas.observability.status.RequestFigures;
+import io.barnabas.observability.status.Traffic;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -82,7 +82,10 @@ final class Totals {
         (metric, byRequest) -> byRequest.forEach((request, it) -> add(metric, request, it)));
   }
 
-  /** Writes the metrics that {@link io.barnabas.console.figures.BrokerFigures} does not contain. */
+  /**
+   * Writes the metrics that {@link io.barnabas.observability.status.BrokerFigures} does not
+   * contain.
+   */
   void writeTo(MetricWriter out, boolean isBroker) {
     phases.forEach(
         (metric, byRequest) ->

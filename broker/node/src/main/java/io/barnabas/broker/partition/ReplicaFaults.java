@@ -1,8 +1,8 @@
 package io.barnabas.broker.partition;
 
-import io.barnabas.console.figures.SyncTimes;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.observability.status.SyncTimes;
 import io.barnabas.replication.repair.ReplicaFault;
 import io.barnabas.replication.repair.Standing;
 import java.nio.file.Path;

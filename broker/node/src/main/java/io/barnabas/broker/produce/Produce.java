@@ -1,8 +1,8 @@
 package io.barnabas.broker.produce;
 
 import static io.barnabas.broker.access.ApiPermissions.operationOn;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
-import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
+import static io.barnabas.config.acl.ResourceType.TOPIC;
+import static io.barnabas.config.acl.ResourceType.TRANSACTIONAL_ID;
 
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.handler.LeaderHints;
@@ -16,13 +16,13 @@ import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.transaction.Enrollment;
 import io.barnabas.broker.transaction.TransactionalProducer;
+import io.barnabas.config.acl.Operation;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.TopicImage;

@@ -1,15 +1,15 @@
 package io.barnabas.broker.quota;
 
 import io.barnabas.broker.request.Call;
+import io.barnabas.config.acl.Requester;
+import io.barnabas.config.quota.QuotaKey;
+import io.barnabas.config.quota.QuotaLimit;
+import io.barnabas.config.quota.QuotaSettings;
+import io.barnabas.config.quota.Quotas;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
-import io.barnabas.metadata.quota.QuotaKey;
-import io.barnabas.metadata.quota.QuotaLimit;
-import io.barnabas.metadata.quota.QuotaSettings;
-import io.barnabas.metadata.quota.Quotas;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.Map;

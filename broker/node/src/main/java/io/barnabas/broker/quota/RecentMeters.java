@@ -1,8 +1,8 @@
 package io.barnabas.broker.quota;
 
-import io.barnabas.metadata.quota.QuotaEntity;
-import io.barnabas.metadata.quota.QuotaKey;
-import io.barnabas.metadata.quota.QuotaLimit;
+import io.barnabas.config.quota.QuotaEntity;
+import io.barnabas.config.quota.QuotaKey;
+import io.barnabas.config.quota.QuotaLimit;
 import java.util.LinkedHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;

@@ -1,12 +1,12 @@
 package io.barnabas.broker.quota;
 
+import io.barnabas.config.quota.QuotaKey;
+import io.barnabas.config.quota.QuotaLimit;
+import io.barnabas.config.quota.QuotaSettings;
+import io.barnabas.config.quota.TokenBucket;
+import io.barnabas.config.quota.UsageMeter;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
-import io.barnabas.metadata.quota.QuotaKey;
-import io.barnabas.metadata.quota.QuotaLimit;
-import io.barnabas.metadata.quota.QuotaSettings;
-import io.barnabas.metadata.quota.TokenBucket;
-import io.barnabas.metadata.quota.UsageMeter;
 import java.util.List;
 import java.util.function.ToIntFunction;
 

@@ -1,6 +1,6 @@
 package io.barnabas.broker.quota;
 
-import io.barnabas.metadata.quota.QuotaKey;
+import io.barnabas.config.quota.QuotaKey;
 import java.util.Map;
 
 /** What one request has taken, by the quotas that it counts for. */

@@ -2,11 +2,11 @@ package io.barnabas.broker.request;
 
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.metrics.ShardMetrics;
+import io.barnabas.config.acl.Requester;
+import io.barnabas.config.acl.UserGroups;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Transport.FrameHandler;
-import io.barnabas.metadata.acl.Requester;
-import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.Message;

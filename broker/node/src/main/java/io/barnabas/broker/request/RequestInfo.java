@@ -1,6 +1,6 @@
 package io.barnabas.broker.request;
 
-import io.barnabas.metadata.acl.Requester;
+import io.barnabas.config.acl.Requester;
 import io.barnabas.protocol.ApiKey;
 
 /**

@@ -1,7 +1,7 @@
 package io.barnabas.broker.request;
 
 import io.barnabas.broker.quota.Usage;
-import io.barnabas.metadata.quota.QuotaKey;
+import io.barnabas.config.quota.QuotaKey;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.FetchRequest;

@@ -2,9 +2,9 @@ package io.barnabas.broker.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.Listener;
 import io.barnabas.environment.real.FileRules;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.login.ScramMechanism;
 import java.io.IOException;

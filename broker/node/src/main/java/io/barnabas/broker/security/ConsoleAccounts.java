@@ -1,17 +1,17 @@
 package io.barnabas.broker.security;
 
 import io.barnabas.broker.access.ScheduledWrites;
-import io.barnabas.console.login.Accounts;
-import io.barnabas.console.web.Permit;
-import io.barnabas.metadata.acl.Authorizer;
-import io.barnabas.metadata.acl.Requester;
-import io.barnabas.metadata.acl.ResourceType;
-import io.barnabas.metadata.acl.UserGroups;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.acl.Authorizer;
+import io.barnabas.config.acl.Requester;
+import io.barnabas.config.acl.ResourceType;
+import io.barnabas.config.acl.UserGroups;
+import io.barnabas.config.oidc.OidcSettings;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.oidc.OidcSettings;
+import io.barnabas.observability.login.Accounts;
+import io.barnabas.observability.web.Permit;
 import io.barnabas.protocol.Principal;
 import java.net.InetAddress;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.barnabas.broker.security;
 
 import io.barnabas.broker.security.token.TokenGroups;
-import io.barnabas.metadata.acl.UserGroups;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.acl.UserGroups;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
-import io.barnabas.network.login.InvalidLoginException;
 import io.barnabas.protocol.login.TokenVerifier;
+import io.barnabas.security.login.InvalidLoginException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;

@@ -1,6 +1,5 @@
 package io.barnabas.broker.security;
 
-import io.barnabas.network.login.Nonces;
 import io.barnabas.observability.http.PluginLogins;
 import io.barnabas.observability.http.PluginLogins.Login;
 import io.barnabas.plugin.ListenerPlugins;
@@ -13,6 +12,7 @@ import io.barnabas.protocol.login.PlainClient;
 import io.barnabas.protocol.login.ScramClient;
 import io.barnabas.protocol.login.ScramMechanism;
 import io.barnabas.protocol.login.ServerExchange;
+import io.barnabas.security.login.Nonces;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;

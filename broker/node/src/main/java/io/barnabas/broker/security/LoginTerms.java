@@ -1,6 +1,6 @@
 package io.barnabas.broker.security;
 
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.network.PeerLogLimit;
 import io.barnabas.plugin.Origin;
 import io.barnabas.protocol.Principal;

@@ -1,13 +1,9 @@
 package io.barnabas.broker.security;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.PluginSettings;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.PluginSettings;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.network.login.ClientCredentials;
-import io.barnabas.network.login.JaasFile;
-import io.barnabas.network.login.KerberosService;
-import io.barnabas.network.login.Nonces;
 import io.barnabas.protocol.login.BearerServer;
 import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.PlainServer;
@@ -17,6 +13,10 @@ import io.barnabas.protocol.login.ScramServer;
 import io.barnabas.protocol.login.SecurityPlugins;
 import io.barnabas.protocol.login.ServerExchange;
 import io.barnabas.protocol.login.TokenVerifier;
+import io.barnabas.security.login.ClientCredentials;
+import io.barnabas.security.login.JaasFile;
+import io.barnabas.security.login.KerberosService;
+import io.barnabas.security.login.Nonces;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;

@@ -1,13 +1,13 @@
 package io.barnabas.broker.security;
 
 import io.barnabas.broker.cluster.NodeTransports;
+import io.barnabas.client.network.ClientSecurity;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.Listener;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Transport;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.network.login.ClientSecurity;
 import io.barnabas.objectstore.ObjectStores;
 import io.barnabas.protocol.login.TokenVerifier;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package io.barnabas.broker.security;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.network.login.Nonces;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.ScramCredential;
 import io.barnabas.protocol.login.ScramMechanism;
+import io.barnabas.security.login.Nonces;
 import org.jspecify.annotations.Nullable;
 
 /**

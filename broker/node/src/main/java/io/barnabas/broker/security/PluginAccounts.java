@@ -1,10 +1,10 @@
 package io.barnabas.broker.security;
 
-import io.barnabas.console.login.Accounts;
-import io.barnabas.console.web.Permit;
-import io.barnabas.metadata.acl.Requester;
-import io.barnabas.metadata.acl.UserGroups;
+import io.barnabas.config.acl.Requester;
+import io.barnabas.config.acl.UserGroups;
 import io.barnabas.observability.http.PluginLogins.Login;
+import io.barnabas.observability.login.Accounts;
+import io.barnabas.observability.web.Permit;
 import io.barnabas.plugin.ListenerPlugins;
 import io.barnabas.plugin.Origin;
 import io.barnabas.plugin.Plugins;

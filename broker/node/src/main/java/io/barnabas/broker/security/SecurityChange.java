@@ -1,15 +1,15 @@
 package io.barnabas.broker.security;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.Listener;
-import io.barnabas.metadata.config.PluginSettings;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.Listener;
+import io.barnabas.config.PluginSettings;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.network.tls.InvalidTlsException;
-import io.barnabas.network.tls.JdkTls;
 import io.barnabas.network.tls.TlsChange;
-import io.barnabas.network.tls.TlsSettings;
 import io.barnabas.protocol.login.JaasText;
+import io.barnabas.security.tls.InvalidTlsException;
+import io.barnabas.security.tls.JdkTls;
+import io.barnabas.security.tls.TlsSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,6 @@
 package io.barnabas.broker.security;
 
+import io.barnabas.client.network.ClientSecurity;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.OutboundConnection.AnswerHandler;
@@ -13,7 +14,6 @@ import io.barnabas.environment.text.UserProperties;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.network.NettyTransport;
 import io.barnabas.network.TlsTransport;
-import io.barnabas.network.login.ClientSecurity;
 import io.barnabas.network.tls.TlsContext;
 import io.barnabas.protocol.login.LoginTransport;
 import io.barnabas.protocol.mirror.LinkSettings;

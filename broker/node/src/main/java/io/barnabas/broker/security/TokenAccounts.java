@@ -1,13 +1,13 @@
 package io.barnabas.broker.security;
 
+import io.barnabas.config.token.DelegationToken;
+import io.barnabas.config.token.TokenTerms;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.token.DelegationToken;
-import io.barnabas.metadata.token.TokenTerms;
-import io.barnabas.network.login.Nonces;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.login.ScramAccount;
 import io.barnabas.protocol.login.ScramCredential;
 import io.barnabas.protocol.login.ScramMechanism;
+import io.barnabas.security.login.Nonces;
 import java.util.Base64;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -1,10 +1,10 @@
 package io.barnabas.broker.security;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.Listener;
-import io.barnabas.metadata.config.PluginSettings;
-import io.barnabas.metadata.oidc.OidcSettings;
-import io.barnabas.network.login.KerberosService;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.Listener;
+import io.barnabas.config.PluginSettings;
+import io.barnabas.config.oidc.OidcSettings;
+import io.barnabas.security.login.KerberosService;
 import java.util.Objects;
 import java.util.Optional;
 import javax.security.auth.x500.X500Principal;

@@ -2,13 +2,13 @@ package io.barnabas.broker.share;
 
 import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.ShareConfig;
 import io.barnabas.coordinator.share.delivery.ShareWorld;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.ShareConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;

@@ -1,8 +1,8 @@
 package io.barnabas.broker.share;
 
+import io.barnabas.config.ShareConfig;
+import io.barnabas.config.ShareGroupConfig;
 import io.barnabas.coordinator.share.delivery.ShareSettings;
-import io.barnabas.metadata.config.ShareConfig;
-import io.barnabas.metadata.config.ShareGroupConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import java.util.HashMap;

@@ -12,9 +12,6 @@ import static io.barnabas.coordinator.share.delivery.ShareCounters.Event.RELEASE
 import static io.barnabas.coordinator.share.delivery.ShareCounters.Event.RENEWED;
 
 import io.barnabas.broker.partition.PartitionListener;
-import io.barnabas.console.figures.ShareActivity;
-import io.barnabas.console.figures.SharePartitionFigures;
-import io.barnabas.console.figures.ShareRecord;
 import io.barnabas.coordinator.share.delivery.ShareCounters;
 import io.barnabas.coordinator.share.delivery.ShareCounts;
 import io.barnabas.coordinator.share.delivery.SharePartition;
@@ -25,6 +22,9 @@ import io.barnabas.coordinator.share.state.StateBatch;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.observability.status.ShareActivity;
+import io.barnabas.observability.status.SharePartitionFigures;
+import io.barnabas.observability.status.ShareRecord;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.PartitionLeader;

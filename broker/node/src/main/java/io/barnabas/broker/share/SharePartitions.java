@@ -2,8 +2,6 @@ package io.barnabas.broker.share;
 
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.request.Call;
-import io.barnabas.console.figures.ShareDeliveries;
-import io.barnabas.console.figures.ShareRecord;
 import io.barnabas.coordinator.share.delivery.AckRange;
 import io.barnabas.coordinator.share.delivery.Acquired;
 import io.barnabas.coordinator.share.delivery.Demand;
@@ -16,6 +14,8 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.observability.status.ShareDeliveries;
+import io.barnabas.observability.status.ShareRecord;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.PartitionLeader;

@@ -1,6 +1,7 @@
 package io.barnabas.broker.storage;
 
 import io.barnabas.broker.partition.ReplicaFaults;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
@@ -8,7 +9,6 @@ import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.LogDirectory;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.controller.node.ReplicaDirectories;

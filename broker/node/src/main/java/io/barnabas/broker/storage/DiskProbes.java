@@ -1,10 +1,10 @@
 package io.barnabas.broker.storage;
 
 import io.barnabas.broker.cluster.LocalPartitions;
-import io.barnabas.console.figures.SyncTimes;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Tasks;
+import io.barnabas.observability.status.SyncTimes;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.InSyncChanges;
 import java.nio.file.Path;

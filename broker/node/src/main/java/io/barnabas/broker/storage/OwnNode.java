@@ -1,10 +1,10 @@
 package io.barnabas.broker.storage;
 
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.directory.MetaPropertiesBackup;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.zookeeper.Admission;
 import java.io.IOException;
 import java.nio.file.Path;

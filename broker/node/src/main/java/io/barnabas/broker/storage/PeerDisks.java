@@ -1,9 +1,9 @@
 package io.barnabas.broker.storage;
 
 import io.barnabas.broker.cluster.OtherBrokers;
-import io.barnabas.console.figures.SyncTimes;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.observability.status.SyncTimes;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.HashMap;

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.barnabas.broker.cluster.LocalPartitions;
 import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.DiskLoad;
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.Shard;
@@ -14,7 +15,6 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.election.Remainder;
 import io.barnabas.metadata.image.BrokerRegistration;

@@ -1,13 +1,13 @@
 package io.barnabas.broker.takeover;
 
 import io.barnabas.broker.storage.LogDirs;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.ClusterConfig;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.DirectorySummary;
 import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.directory.KafkaBarrier;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.store.KafkaMetadataLog;
 import io.barnabas.metadata.takeover.Finding;

@@ -1,5 +1,8 @@
 package io.barnabas.broker.takeover;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.ConfigLayers;
+import io.barnabas.config.TopicConfig;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -8,9 +11,6 @@ import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.integrity.SegmentPatch;
 import io.barnabas.log.segment.BatchScanner;
 import io.barnabas.log.segment.SegmentPaths;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.ConfigLayers;
-import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;

@@ -1,10 +1,10 @@
 package io.barnabas.broker.takeover;
 
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.DirectorySummary;
 import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.directory.MetaProperties;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;

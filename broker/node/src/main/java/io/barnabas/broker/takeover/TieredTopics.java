@@ -1,6 +1,6 @@
 package io.barnabas.broker.takeover;
 
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.Tiering;
 import io.barnabas.metadata.image.TopicImage;

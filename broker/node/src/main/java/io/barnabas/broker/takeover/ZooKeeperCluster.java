@@ -2,10 +2,10 @@ package io.barnabas.broker.takeover;
 
 import io.barnabas.broker.storage.DirectoryOwner;
 import io.barnabas.broker.storage.ForeignDirectoryException;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.ZooKeeperSettings;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.MetaProperties;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.ZooKeeperSettings;
 import io.barnabas.metadata.takeover.Finding;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.zookeeper.Admission;

@@ -2,9 +2,9 @@ package io.barnabas.broker.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.acl.Authorizer;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.Requester;
+import io.barnabas.config.acl.Authorizer;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.Requester;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.protocol.ApiKey;

@@ -3,12 +3,12 @@ package io.barnabas.broker.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
-import io.barnabas.console.figures.AuditEvent;
-import io.barnabas.console.figures.AuditEvent.Kind;
-import io.barnabas.environment.simulated.SimulatedProcess;
-import io.barnabas.environment.simulated.SimulatedWorld;
-import io.barnabas.metadata.acl.Requester;
+import io.barnabas.config.acl.Requester;
+import io.barnabas.observability.status.AuditEvent;
+import io.barnabas.observability.status.AuditEvent.Kind;
 import io.barnabas.protocol.Principal;
+import io.barnabas.simulated.SimulatedProcess;
+import io.barnabas.simulated.SimulatedWorld;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.Topics;
-import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.store.LocalMetadataStore;
 import io.barnabas.metadata.store.MetadataStore;
@@ -17,6 +16,7 @@ import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsR
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.metadata.ConfigRecord;
+import io.barnabas.simulated.SimulatedProcess;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

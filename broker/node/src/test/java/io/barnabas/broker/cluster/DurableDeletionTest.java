@@ -2,12 +2,12 @@ package io.barnabas.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DeleteRecordsRequest;
 import io.barnabas.protocol.message.DeleteRecordsRequest.DeleteRecordsPartition;
 import io.barnabas.protocol.message.DeleteRecordsRequest.DeleteRecordsTopic;
 import io.barnabas.protocol.message.DeleteRecordsResponse;
+import io.barnabas.simulated.FaultPlan;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.Topics;
-import io.barnabas.environment.simulated.SimulatedLink;
 import io.barnabas.protocol.message.ProduceResponse;
+import io.barnabas.simulated.SimulatedLink;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -3,11 +3,11 @@ package io.barnabas.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.simulated.SimulatedWorld;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.store.NotLeaderException;
+import io.barnabas.simulated.SimulatedWorld;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.WireClient;
-import io.barnabas.environment.simulated.SimulatedLink;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
@@ -22,6 +21,7 @@ import io.barnabas.protocol.message.RemoveRaftVoterResponse;
 import io.barnabas.protocol.message.UpdateFeaturesRequest;
 import io.barnabas.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.barnabas.protocol.message.UpdateFeaturesResponse;
+import io.barnabas.simulated.SimulatedLink;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.Topics;
-import io.barnabas.metadata.config.ConfigKey;
-import io.barnabas.metadata.config.ConfigTable;
-import io.barnabas.metadata.config.ConfigType;
-import io.barnabas.metadata.config.PropertiesText;
-import io.barnabas.metadata.config.UpdateMode;
+import io.barnabas.config.ConfigKey;
+import io.barnabas.config.ConfigTable;
+import io.barnabas.config.ConfigType;
+import io.barnabas.config.PropertiesText;
+import io.barnabas.config.UpdateMode;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.Topics;
-import io.barnabas.metadata.config.ConfigTable;
-import io.barnabas.metadata.config.UpdateMode;
+import io.barnabas.config.ConfigTable;
+import io.barnabas.config.UpdateMode;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.FetchRequest;

@@ -11,7 +11,6 @@ import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.TransactionalProducer;
 import io.barnabas.broker.simulated.WireClient;
-import io.barnabas.environment.simulated.Delays;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest;
@@ -60,6 +59,7 @@ import io.barnabas.protocol.message.ReadShareGroupStateSummaryRequest.PartitionD
 import io.barnabas.protocol.message.ReadShareGroupStateSummaryRequest.ReadStateSummaryData;
 import io.barnabas.protocol.message.ReadShareGroupStateSummaryResponse;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.simulated.Delays;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

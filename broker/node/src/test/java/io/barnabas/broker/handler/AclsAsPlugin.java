@@ -1,8 +1,8 @@
 package io.barnabas.broker.handler;
 
-import io.barnabas.metadata.acl.Authorizer;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Authorizer;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.plugin.Asker;
 import io.barnabas.plugin.ExternalAuthorizer;

@@ -2,8 +2,8 @@ package io.barnabas.broker.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.config.ConfigSource;
-import io.barnabas.metadata.config.ConfigType;
+import io.barnabas.config.ConfigSource;
+import io.barnabas.config.ConfigType;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeConfigsRequest;

@@ -1,8 +1,8 @@
 package io.barnabas.broker.handler;
 
 import io.barnabas.broker.ApiRow.Permission;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.protocol.ApiKey;
 import java.util.Arrays;
 import java.util.HashMap;

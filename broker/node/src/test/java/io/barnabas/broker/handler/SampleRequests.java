@@ -1,7 +1,7 @@
 package io.barnabas.broker.handler;
 
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.environment.Outbound;
-import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;

@@ -2,9 +2,9 @@ package io.barnabas.broker.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.config.ConfigKey;
-import io.barnabas.metadata.config.ConfigTable;
-import io.barnabas.metadata.config.ConfigType;
+import io.barnabas.config.ConfigKey;
+import io.barnabas.config.ConfigTable;
+import io.barnabas.config.ConfigType;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.message.DescribeConfigsRequest;
 import io.barnabas.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;

@@ -2,7 +2,7 @@ package io.barnabas.broker.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.console.figures.RequestFigures;
+import io.barnabas.observability.status.RequestFigures;
 import io.barnabas.protocol.ApiKey;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

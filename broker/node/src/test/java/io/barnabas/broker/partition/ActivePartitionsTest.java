@@ -2,14 +2,14 @@ package io.barnabas.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.simulated.SimulatedVolume;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedWorld;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

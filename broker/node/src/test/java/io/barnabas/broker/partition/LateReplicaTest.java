@@ -2,14 +2,14 @@ package io.barnabas.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.simulated.SimulatedVolume;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.Assignment;
 import io.barnabas.replication.ReplicaTerms;
+import io.barnabas.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedWorld;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package io.barnabas.broker.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.quota.QuotaEntity;
-import io.barnabas.metadata.quota.QuotaKey;
-import io.barnabas.metadata.quota.QuotaLimit;
+import io.barnabas.config.quota.QuotaEntity;
+import io.barnabas.config.quota.QuotaKey;
+import io.barnabas.config.quota.QuotaLimit;
 import org.junit.jupiter.api.Test;
 
 class RecentMetersTest {

@@ -2,8 +2,8 @@ package io.barnabas.broker.security;
 
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;

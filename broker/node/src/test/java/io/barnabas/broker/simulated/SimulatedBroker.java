@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.Broker;
 import io.barnabas.broker.security.Network;
-import io.barnabas.environment.simulated.SimulatedObjectStore;
-import io.barnabas.environment.simulated.SimulatedProcess;
-import io.barnabas.environment.simulated.SimulatedVolume;
-import io.barnabas.environment.simulated.SimulatedWorld;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
+import io.barnabas.simulated.SimulatedObjectStore;
+import io.barnabas.simulated.SimulatedProcess;
+import io.barnabas.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedWorld;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.HashMap;

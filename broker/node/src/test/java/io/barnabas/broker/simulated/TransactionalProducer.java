@@ -2,7 +2,6 @@ package io.barnabas.broker.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.EndTxnRequest;
@@ -13,6 +12,7 @@ import io.barnabas.protocol.message.InitProducerIdResponse;
 import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.simulated.SimulatedWorld;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;

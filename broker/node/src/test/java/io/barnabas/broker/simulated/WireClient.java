@@ -3,13 +3,13 @@ package io.barnabas.broker.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.Outbound;
-import io.barnabas.environment.simulated.SimulatedClient;
-import io.barnabas.environment.simulated.SimulatedNetwork.ClientHandler;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RequestFrame;
 import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.simulated.SimulatedClient;
+import io.barnabas.simulated.SimulatedNetwork.ClientHandler;
+import io.barnabas.simulated.SimulatedWorld;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;

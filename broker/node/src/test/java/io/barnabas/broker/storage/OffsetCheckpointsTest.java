@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.partition.CheckpointedOffsets;
-import io.barnabas.environment.simulated.SimulatedVolume;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.CheckpointFile;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedWorld;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.barnabas.observability.http;
 
 import io.barnabas.client.Cluster;
-import io.barnabas.console.figures.AuditEvent;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.Requester;
-import io.barnabas.metadata.acl.ResourceType;
-import io.barnabas.metadata.acl.UserGroups;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.quota.QuotaKey;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.Requester;
+import io.barnabas.config.acl.ResourceType;
+import io.barnabas.config.acl.UserGroups;
+import io.barnabas.config.quota.QuotaKey;
+import io.barnabas.observability.status.AuditEvent;
 import io.barnabas.protocol.login.TokenVerifier;
 import java.net.InetAddress;
 import java.util.Optional;

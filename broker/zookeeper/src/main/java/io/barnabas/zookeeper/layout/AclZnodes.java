@@ -2,12 +2,12 @@ package io.barnabas.zookeeper.layout;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.metadata.acl.Acl;
-import io.barnabas.metadata.acl.Acls;
-import io.barnabas.metadata.acl.HostPattern;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourcePattern;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Acl;
+import io.barnabas.config.acl.Acls;
+import io.barnabas.config.acl.HostPattern;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourcePattern;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.primitive.Uuid;

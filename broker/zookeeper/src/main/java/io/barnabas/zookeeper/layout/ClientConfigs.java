@@ -2,10 +2,10 @@ package io.barnabas.zookeeper.layout;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.config.quota.QuotaEntity;
+import io.barnabas.config.quota.QuotaKey;
+import io.barnabas.config.quota.Quotas;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.quota.QuotaEntity;
-import io.barnabas.metadata.quota.QuotaKey;
-import io.barnabas.metadata.quota.Quotas;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.login.ScramMechanism;
 import io.barnabas.protocol.metadata.UserScramCredentialRecord;

@@ -2,7 +2,7 @@ package io.barnabas.zookeeper.layout;
 
 import static io.barnabas.metadata.image.ConfigResource.ALL_BROKERS;
 
-import io.barnabas.metadata.config.ConfigTable;
+import io.barnabas.config.ConfigTable;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;

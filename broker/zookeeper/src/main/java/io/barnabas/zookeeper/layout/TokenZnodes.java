@@ -1,8 +1,8 @@
 package io.barnabas.zookeeper.layout;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.config.token.DelegationToken;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.token.DelegationToken;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.DelegationTokenRecord;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.barnabas.zookeeper.session;
 
-import io.barnabas.metadata.config.ZooKeeperSettings;
+import io.barnabas.config.ZooKeeperSettings;
 import org.apache.zookeeper.client.ZKClientConfig;
 
 /** Translates Kafka's settings into those of ZooKeeper's client (KIP-515). */

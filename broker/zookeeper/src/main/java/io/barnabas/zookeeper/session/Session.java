@@ -2,7 +2,7 @@ package io.barnabas.zookeeper.session;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.metadata.config.ZooKeeperSettings;
+import io.barnabas.config.ZooKeeperSettings;
 import io.barnabas.metadata.store.MetadataStoreException;
 import java.io.IOException;
 import java.util.Arrays;

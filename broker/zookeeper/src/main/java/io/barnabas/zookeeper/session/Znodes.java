@@ -1,6 +1,6 @@
 package io.barnabas.zookeeper.session;
 
-import io.barnabas.metadata.config.ZooKeeperSettings;
+import io.barnabas.config.ZooKeeperSettings;
 import io.barnabas.metadata.store.MetadataStoreException;
 import java.util.Collection;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.barnabas.zookeeper.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.config.ZooKeeperSettings;
+import io.barnabas.config.ZooKeeperSettings;
 import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,7 +2,6 @@ package io.barnabas.client.admin;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
-import io.barnabas.network.login.Nonces;
 import io.barnabas.protocol.login.ScramMechanism;
 import io.barnabas.protocol.message.AlterUserScramCredentialsRequest;
 import io.barnabas.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;
@@ -10,6 +9,7 @@ import io.barnabas.protocol.message.AlterUserScramCredentialsRequest.ScramCreden
 import io.barnabas.protocol.message.AlterUserScramCredentialsResponse;
 import io.barnabas.protocol.message.DescribeUserScramCredentialsRequest;
 import io.barnabas.protocol.message.DescribeUserScramCredentialsResponse;
+import io.barnabas.security.login.Nonces;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SortedMap;

@@ -2,7 +2,6 @@ package io.barnabas.client.network;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.environment.Internal;
-import io.barnabas.network.login.ClientSecurity;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.channel.RequestTimeoutException;

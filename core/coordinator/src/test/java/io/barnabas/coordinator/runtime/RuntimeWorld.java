@@ -2,12 +2,12 @@ package io.barnabas.coordinator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedProcess;
-import io.barnabas.environment.simulated.SimulatedShard;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedProcess;
+import io.barnabas.simulated.SimulatedShard;
+import io.barnabas.simulated.SimulatedWorld;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.barnabas.coordinator.runtime;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.TransactionMarker;
+import io.barnabas.simulated.SeededRandomness;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

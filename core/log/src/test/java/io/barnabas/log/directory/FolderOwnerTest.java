@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.simulated.FaultPlan;
-import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.log.LocalTier;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
@@ -13,6 +11,8 @@ import io.barnabas.log.directory.FolderOwner.ForeignFolderException;
 import io.barnabas.log.integrity.Quarantine;
 import io.barnabas.log.integrity.TailTruncation;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.simulated.FaultPlan;
+import io.barnabas.simulated.SimulatedVolume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

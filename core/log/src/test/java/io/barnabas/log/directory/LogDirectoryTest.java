@@ -140,7 +140,7 @@ class LogDirectoryTest {
   @Test
   void anUnwritableDirectorySaysSo() {
     fixture.volume.setCapacity(0);
-    fixture.volume.setFaults(op -> io.barnabas.environment.simulated.FaultPlan.Fault.FAIL);
+    fixture.volume.setFaults(op -> io.barnabas.simulated.FaultPlan.Fault.FAIL);
     assertThatThrownBy(this::open)
         .isInstanceOf(LogException.StorageFailure.class)
         .hasMessageContaining(path.toString());

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.simulated.SimulatedWorld;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -2,16 +2,16 @@ package io.barnabas.metadata.controller;
 
 import static io.barnabas.protocol.RefusedException.invalidRequest;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.PluginSettings;
+import io.barnabas.config.acl.Acl;
+import io.barnabas.config.acl.Acls;
+import io.barnabas.config.acl.HostPattern;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourcePattern;
+import io.barnabas.config.acl.ResourceType;
+import io.barnabas.config.acl.UserGroups;
 import io.barnabas.environment.Randomness;
-import io.barnabas.metadata.acl.Acl;
-import io.barnabas.metadata.acl.Acls;
-import io.barnabas.metadata.acl.HostPattern;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourcePattern;
-import io.barnabas.metadata.acl.ResourceType;
-import io.barnabas.metadata.acl.UserGroups;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.PluginSettings;
 import io.barnabas.metadata.controller.node.FeatureSupport;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;

@@ -1,7 +1,7 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.metadata.acl.Acl;
-import io.barnabas.metadata.acl.AclFilter;
+import io.barnabas.config.acl.Acl;
+import io.barnabas.config.acl.AclFilter;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;

@@ -1,6 +1,6 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.metadata.acl.UserGroups;
+import io.barnabas.config.acl.UserGroups;
 import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.controller.node.FeatureSupport;
 import io.barnabas.metadata.controller.node.ReplicaDirectories;

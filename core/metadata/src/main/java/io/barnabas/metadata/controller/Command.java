@@ -1,6 +1,6 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.metadata.acl.Requester;
+import io.barnabas.config.acl.Requester;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AllocateProducerIdsRequest;
 import io.barnabas.protocol.message.AllocateProducerIdsResponse;

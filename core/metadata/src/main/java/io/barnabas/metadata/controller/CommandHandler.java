@@ -1,10 +1,10 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.StateMemory;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command.AllocateProducerIds;
 import io.barnabas.metadata.controller.Command.AlterClientQuotas;
 import io.barnabas.metadata.controller.Command.AlterConfigs;

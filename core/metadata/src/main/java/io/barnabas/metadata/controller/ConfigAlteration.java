@@ -2,10 +2,10 @@ package io.barnabas.metadata.controller;
 
 import static io.barnabas.protocol.RefusedException.invalidRequest;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.ClientMetricsRules;
-import io.barnabas.metadata.config.ConfigRules;
-import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.ClientMetricsRules;
+import io.barnabas.config.ConfigRules;
+import io.barnabas.config.InvalidConfigException;
 import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.controller.node.TopicFeatureRules;
 import io.barnabas.metadata.election.Elections;

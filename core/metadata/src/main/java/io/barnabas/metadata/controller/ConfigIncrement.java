@@ -1,8 +1,8 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.metadata.config.ConfigKey;
-import io.barnabas.metadata.config.ConfigTable;
-import io.barnabas.metadata.config.ConfigType;
+import io.barnabas.config.ConfigKey;
+import io.barnabas.config.ConfigTable;
+import io.barnabas.config.ConfigType;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;

@@ -3,10 +3,10 @@ package io.barnabas.metadata.controller;
 import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.node.QuorumFeatures;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;

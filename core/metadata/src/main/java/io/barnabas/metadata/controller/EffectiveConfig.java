@@ -1,7 +1,7 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.TopicConfig;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.TopicConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.config.topic.ScheduleSettings;
 import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorTopic;
-import io.barnabas.metadata.topic.ScheduleSettings;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;

@@ -2,11 +2,11 @@ package io.barnabas.metadata.controller;
 
 import static io.barnabas.protocol.RefusedException.invalidRequest;
 
+import io.barnabas.config.quota.QuotaEntity;
+import io.barnabas.config.quota.QuotaKey;
+import io.barnabas.config.quota.Quotas;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TextSizes;
-import io.barnabas.metadata.quota.QuotaEntity;
-import io.barnabas.metadata.quota.QuotaKey;
-import io.barnabas.metadata.quota.Quotas;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.AlterClientQuotasRequest;

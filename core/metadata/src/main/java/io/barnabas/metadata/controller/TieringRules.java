@@ -1,7 +1,7 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.InvalidConfigException;
 import io.barnabas.metadata.controller.node.ControllerRegistry;
 import io.barnabas.metadata.image.BucketClaim;
 import io.barnabas.metadata.image.ClusterImage;

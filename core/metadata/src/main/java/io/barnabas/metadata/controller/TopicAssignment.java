@@ -1,8 +1,8 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.topic.ScheduleSettings;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.topic.ScheduleSettings;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;

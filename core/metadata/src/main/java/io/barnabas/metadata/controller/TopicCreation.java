@@ -1,12 +1,12 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.ConfigDescription;
+import io.barnabas.config.ConfigEntry;
+import io.barnabas.config.ConfigRules;
+import io.barnabas.config.InvalidConfigException;
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Randomness;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.ConfigDescription;
-import io.barnabas.metadata.config.ConfigEntry;
-import io.barnabas.metadata.config.ConfigRules;
-import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.controller.node.TopicFeatureRules;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;

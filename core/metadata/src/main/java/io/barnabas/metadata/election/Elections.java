@@ -1,7 +1,7 @@
 package io.barnabas.metadata.election;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.TopicConfig;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.TopicConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;

@@ -1,8 +1,8 @@
 package io.barnabas.metadata.image;
 
-import io.barnabas.metadata.acl.Acls;
-import io.barnabas.metadata.quota.Quotas;
-import io.barnabas.metadata.token.DelegationToken;
+import io.barnabas.config.acl.Acls;
+import io.barnabas.config.quota.Quotas;
+import io.barnabas.config.token.DelegationToken;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;

@@ -4,8 +4,8 @@ import static io.barnabas.metadata.image.StateFormat.INT;
 import static io.barnabas.metadata.image.StateFormat.LONG;
 import static io.barnabas.metadata.image.StateFormat.TEXT;
 
-import io.barnabas.metadata.config.BalancerConfig;
-import io.barnabas.metadata.config.ConfigTable;
+import io.barnabas.config.BalancerConfig;
+import io.barnabas.config.ConfigTable;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.mirror.LinkSettings;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.barnabas.metadata.image;
 
-import io.barnabas.metadata.acl.Acl;
-import io.barnabas.metadata.acl.Acls;
+import io.barnabas.config.acl.Acl;
+import io.barnabas.config.acl.Acls;
+import io.barnabas.config.quota.Quotas;
+import io.barnabas.config.token.DelegationToken;
 import io.barnabas.metadata.image.TextSizes.Kind;
-import io.barnabas.metadata.quota.Quotas;
-import io.barnabas.metadata.token.DelegationToken;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.AccessControlEntryRecord;
 import io.barnabas.protocol.metadata.BrokerRegistrationChangeRecord;

@@ -1,7 +1,7 @@
 package io.barnabas.metadata.image;
 
-import io.barnabas.metadata.quota.QuotaEntity;
-import io.barnabas.metadata.quota.Quotas;
+import io.barnabas.config.quota.QuotaEntity;
+import io.barnabas.config.quota.Quotas;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;

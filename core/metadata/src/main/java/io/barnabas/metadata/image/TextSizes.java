@@ -1,9 +1,9 @@
 package io.barnabas.metadata.image;
 
+import io.barnabas.config.acl.Acl;
+import io.barnabas.config.quota.QuotaEntity;
+import io.barnabas.config.token.DelegationToken;
 import io.barnabas.environment.StateMemory;
-import io.barnabas.metadata.acl.Acl;
-import io.barnabas.metadata.quota.QuotaEntity;
-import io.barnabas.metadata.token.DelegationToken;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.metadata.UserScramCredentialRecord;
 import java.util.EnumMap;

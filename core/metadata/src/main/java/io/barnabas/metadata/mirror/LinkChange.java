@@ -7,8 +7,8 @@ import static io.barnabas.metadata.mirror.MirrorSchema.REVISION;
 import static io.barnabas.metadata.mirror.MirrorSchema.SHARES_IDS;
 import static io.barnabas.metadata.mirror.MirrorSchema.SOURCE;
 
+import io.barnabas.config.ClusterConfig;
 import io.barnabas.environment.Randomness;
-import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.TextSizes;

@@ -1,8 +1,8 @@
 package io.barnabas.metadata.mirror;
 
+import io.barnabas.config.ConfigKey;
+import io.barnabas.config.ConfigTable;
 import io.barnabas.environment.text.ConfigProviders;
-import io.barnabas.metadata.config.ConfigKey;
-import io.barnabas.metadata.config.ConfigTable;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.NearestName;
 import io.barnabas.protocol.RefusedException;

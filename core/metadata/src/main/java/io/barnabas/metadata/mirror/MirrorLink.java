@@ -7,8 +7,8 @@ import static io.barnabas.metadata.mirror.MirrorSchema.REVISION;
 import static io.barnabas.metadata.mirror.MirrorSchema.SHARES_IDS;
 import static io.barnabas.metadata.mirror.MirrorSchema.SOURCE;
 
-import io.barnabas.metadata.config.ConfigKey;
-import io.barnabas.metadata.config.ConfigTable;
+import io.barnabas.config.ConfigKey;
+import io.barnabas.config.ConfigTable;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.FeatureRange;

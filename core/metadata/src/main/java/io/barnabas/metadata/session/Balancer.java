@@ -2,14 +2,14 @@ package io.barnabas.metadata.session;
 
 import static io.barnabas.environment.task.Stages.outcome;
 
+import io.barnabas.config.BalancerConfig;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
-import io.barnabas.metadata.config.BalancerConfig;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.controller.EffectiveConfig;

@@ -1,6 +1,6 @@
 package io.barnabas.metadata.session;
 
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.FeatureRange;
 import java.util.List;

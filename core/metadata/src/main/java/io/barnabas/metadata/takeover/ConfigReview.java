@@ -1,10 +1,10 @@
 package io.barnabas.metadata.takeover;
 
+import io.barnabas.config.ConfigKey;
+import io.barnabas.config.ConfigTable;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.UpdateMode;
 import io.barnabas.environment.text.ConfigProviders;
-import io.barnabas.metadata.config.ConfigKey;
-import io.barnabas.metadata.config.ConfigTable;
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.UpdateMode;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import java.util.ArrayList;

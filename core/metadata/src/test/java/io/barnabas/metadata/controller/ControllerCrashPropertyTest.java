@@ -4,8 +4,6 @@ import static io.barnabas.metadata.controller.ControllerFixture.creation;
 import static io.barnabas.metadata.controller.ControllerFixture.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.simulated.FaultPlan;
-import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
@@ -16,6 +14,8 @@ import io.barnabas.protocol.message.DeleteTopicsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import io.barnabas.simulated.FaultPlan;
+import io.barnabas.simulated.FaultPlan.Fault;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;

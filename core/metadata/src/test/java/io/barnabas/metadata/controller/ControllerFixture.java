@@ -1,8 +1,8 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.metadata.Simulation;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.policy.ChangePolicy;
 import io.barnabas.metadata.store.LocalMetadataStore;
 import io.barnabas.metadata.store.MetadataStore;

@@ -2,10 +2,10 @@ package io.barnabas.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.acl.Acl;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourcePattern;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Acl;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourcePattern;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;

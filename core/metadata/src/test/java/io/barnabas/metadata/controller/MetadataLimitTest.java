@@ -2,8 +2,8 @@ package io.barnabas.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.config.acl.Requester;
 import io.barnabas.environment.ResourceBudget;
-import io.barnabas.metadata.acl.Requester;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.message.AlterClientQuotasRequest;

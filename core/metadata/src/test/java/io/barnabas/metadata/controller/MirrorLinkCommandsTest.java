@@ -3,7 +3,7 @@ package io.barnabas.metadata.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.config.PropertiesText;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AlterConfigsRequest;

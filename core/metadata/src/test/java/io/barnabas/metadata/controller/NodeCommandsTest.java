@@ -2,7 +2,7 @@ package io.barnabas.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.acl.Acl;
+import io.barnabas.config.acl.Acl;
 import io.barnabas.metadata.controller.node.FeatureUpdate;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.KnownFeature;

@@ -2,9 +2,9 @@ package io.barnabas.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.metadata.Simulation;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.store.MemoryMetadataStore;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.AbortTransactionRecord;

@@ -3,10 +3,10 @@ package io.barnabas.metadata.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.metadata.acl.Acls;
-import io.barnabas.metadata.quota.QuotaEntity;
-import io.barnabas.metadata.quota.QuotaKey;
-import io.barnabas.metadata.quota.Quotas;
+import io.barnabas.config.acl.Acls;
+import io.barnabas.config.quota.QuotaEntity;
+import io.barnabas.config.quota.QuotaKey;
+import io.barnabas.config.quota.Quotas;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.AccessControlEntryRecord;
 import io.barnabas.protocol.metadata.BrokerRegistrationChangeRecord;

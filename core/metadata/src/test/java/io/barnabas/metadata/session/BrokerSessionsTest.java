@@ -2,13 +2,13 @@ package io.barnabas.metadata.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.Simulation;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.store.LocalMetadataStore;

@@ -2,14 +2,14 @@ package io.barnabas.metadata.takeover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.config.acl.Acls;
+import io.barnabas.config.quota.Quotas;
 import io.barnabas.metadata.Simulation;
-import io.barnabas.metadata.acl.Acls;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
-import io.barnabas.metadata.quota.Quotas;
 import io.barnabas.metadata.store.KafkaFolder;
 import io.barnabas.metadata.store.KafkaMetadataLog;
 import io.barnabas.protocol.Message;

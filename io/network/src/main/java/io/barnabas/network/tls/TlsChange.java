@@ -1,5 +1,7 @@
 package io.barnabas.network.tls;
 
+import io.barnabas.security.tls.InvalidTlsException;
+import io.barnabas.security.tls.JdkTls;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.HashSet;

@@ -1,5 +1,8 @@
 package io.barnabas.network.tls;
 
+import io.barnabas.security.tls.InvalidTlsException;
+import io.barnabas.security.tls.JdkTls;
+import io.barnabas.security.tls.TlsSettings;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.network.tls.issue.Authority;
 import io.barnabas.network.tls.issue.Identity;
+import io.barnabas.security.tls.InvalidTlsException;
+import io.barnabas.security.tls.StoreSettings;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

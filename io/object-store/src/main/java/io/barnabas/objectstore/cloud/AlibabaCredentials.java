@@ -2,8 +2,8 @@ package io.barnabas.objectstore.cloud;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.config.ObjectStoreConfig;
 import io.barnabas.environment.text.UserText;
-import io.barnabas.metadata.config.ObjectStoreConfig;
 import io.barnabas.objectstore.cloud.RenewedToken.Grant;
 import java.io.IOException;
 import java.io.InputStream;

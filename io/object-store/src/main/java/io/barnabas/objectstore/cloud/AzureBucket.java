@@ -2,10 +2,10 @@ package io.barnabas.objectstore.cloud;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.config.ObjectStoreConfig;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.ObjectStoreException.Reason;
-import io.barnabas.metadata.config.ObjectStoreConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;

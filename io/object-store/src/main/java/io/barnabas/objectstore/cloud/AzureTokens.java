@@ -13,7 +13,7 @@ import com.azure.core.http.HttpResponse;
 import com.azure.identity.ClientSecretCredentialBuilder;
 import com.azure.identity.ManagedIdentityCredentialBuilder;
 import com.azure.identity.WorkloadIdentityCredentialBuilder;
-import io.barnabas.metadata.config.ObjectStoreConfig;
+import io.barnabas.config.ObjectStoreConfig;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;

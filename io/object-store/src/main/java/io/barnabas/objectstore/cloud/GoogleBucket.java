@@ -1,7 +1,7 @@
 package io.barnabas.objectstore.cloud;
 
+import io.barnabas.config.ObjectStoreConfig;
 import io.barnabas.environment.ObjectStore;
-import io.barnabas.metadata.config.ObjectStoreConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;

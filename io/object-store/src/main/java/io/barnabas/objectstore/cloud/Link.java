@@ -1,14 +1,14 @@
 package io.barnabas.objectstore.cloud;
 
+import io.barnabas.config.ObjectStoreConfig;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.ObjectStoreException.Reason;
-import io.barnabas.metadata.config.ObjectStoreConfig;
-import io.barnabas.network.proxy.ForwardProxy;
-import io.barnabas.network.proxy.Proxies;
-import io.barnabas.network.tls.InvalidTlsException;
-import io.barnabas.network.tls.JdkTls;
-import io.barnabas.network.tls.TlsSettings;
 import io.barnabas.objectstore.Progress;
+import io.barnabas.security.proxy.ForwardProxy;
+import io.barnabas.security.proxy.Proxies;
+import io.barnabas.security.tls.InvalidTlsException;
+import io.barnabas.security.tls.JdkTls;
+import io.barnabas.security.tls.TlsSettings;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

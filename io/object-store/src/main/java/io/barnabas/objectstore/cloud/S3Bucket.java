@@ -1,9 +1,9 @@
 package io.barnabas.objectstore.cloud;
 
+import io.barnabas.config.ObjectStoreConfig;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.ObjectStoreException.Reason;
-import io.barnabas.metadata.config.ObjectStoreConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

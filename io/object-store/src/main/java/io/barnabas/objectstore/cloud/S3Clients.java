@@ -1,8 +1,8 @@
 package io.barnabas.objectstore.cloud;
 
+import io.barnabas.config.ObjectStoreConfig;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.ObjectStoreException.Reason;
-import io.barnabas.metadata.config.ObjectStoreConfig;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.barnabas.benchmarks.jmh;
 
-import io.barnabas.metadata.acl.Acl;
-import io.barnabas.metadata.acl.Acls;
-import io.barnabas.metadata.acl.Authorizer;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.Requester;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Acl;
+import io.barnabas.config.acl.Acls;
+import io.barnabas.config.acl.Authorizer;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.Requester;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.metadata.AccessControlEntryRecord;
 import io.barnabas.protocol.primitive.Uuid;

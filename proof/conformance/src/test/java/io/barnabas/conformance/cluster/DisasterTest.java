@@ -2,7 +2,7 @@ package io.barnabas.conformance.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.broker.backup.RestorePoint;
+import io.barnabas.backup.RestorePoint;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Tools;

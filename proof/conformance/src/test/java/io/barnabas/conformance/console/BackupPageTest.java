@@ -3,13 +3,13 @@ package io.barnabas.conformance.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.barnabas.broker.backup.RestorePoint;
+import io.barnabas.backup.RestorePoint;
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.group.Eventually;
-import io.barnabas.replication.backup.Fields;
-import io.barnabas.replication.remote.Attempt;
-import io.barnabas.replication.remote.Frame;
+import io.barnabas.remotelog.Attempt;
+import io.barnabas.remotelog.Frame;
+import io.barnabas.remotelog.backup.Fields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package io.barnabas.conformance.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.BrokerProcess;
-import io.barnabas.broker.console.ConsoleStart;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.console.Console;
 import io.barnabas.console.Probes;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.server.console.ConsoleStart;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

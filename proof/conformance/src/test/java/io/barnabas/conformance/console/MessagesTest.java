@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.broker.BrokerProcess;
-import io.barnabas.broker.console.ConsoleStart;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.console.Console;
 import io.barnabas.console.Probes;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.server.console.ConsoleStart;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.barnabas.conformance.faults;
 
+import io.barnabas.config.PropertiesText;
 import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.client.Clients;
 import io.barnabas.conformance.client.OfficialAdmin;
 import io.barnabas.conformance.client.Release;
 import io.barnabas.conformance.faults.Machine.Repair;
 import io.barnabas.conformance.group.Eventually;
-import io.barnabas.metadata.config.PropertiesText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.broker.BrokerProcess;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
+import io.barnabas.config.PropertiesText;
 import io.barnabas.conformance.broker.Ports;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
-import io.barnabas.metadata.config.PropertiesText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

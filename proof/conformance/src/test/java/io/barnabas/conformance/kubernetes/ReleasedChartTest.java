@@ -3,9 +3,9 @@ package io.barnabas.conformance.kubernetes;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.conformance.broker.Command;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MBeansTest {
   private static final Path KAFKAS =
       Path.of(
-          "../../broker/observability/src/test/resources/io/barnabas/console/metrics/kafka-4.3-mbeans.txt");
+          "../../broker/observability/src/test/resources/io/barnabas/observability/export/kafka-4.3-mbeans.txt");
   private static final String TOPICS = "kafka.server:type=BrokerTopicMetrics,name=";
 
   @TempDir Path folder;

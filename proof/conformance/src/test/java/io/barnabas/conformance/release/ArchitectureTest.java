@@ -186,7 +186,7 @@ class ArchitectureTest {
 
   @Test
   void nothingSimulatedIsShipped() {
-    assertThat(shipped).noneMatch(resideInAnyPackage("..environment.simulated.."));
+    assertThat(shipped).noneMatch(resideInAnyPackage("io.barnabas.simulated.."));
   }
 
   private static List<String> ofFeature(String coreModule) {

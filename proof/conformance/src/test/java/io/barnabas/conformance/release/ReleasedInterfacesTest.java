@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.ApiRow;
 import io.barnabas.broker.ServedApis;
+import io.barnabas.config.ConfigKey;
+import io.barnabas.config.ConfigTable;
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.conformance.release.FullNode.Port;
-import io.barnabas.metadata.config.ConfigKey;
-import io.barnabas.metadata.config.ConfigTable;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.mirror.LinkSettings;
 import java.io.IOException;

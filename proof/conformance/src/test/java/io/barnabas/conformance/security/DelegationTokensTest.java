@@ -2,6 +2,8 @@ package io.barnabas.conformance.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Command;
@@ -9,8 +11,6 @@ import io.barnabas.conformance.broker.KafkaServer;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.broker.Tools;
 import io.barnabas.conformance.group.Eventually;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

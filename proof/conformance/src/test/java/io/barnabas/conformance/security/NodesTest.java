@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.broker.BrokerProcess;
 import io.barnabas.client.Cluster;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.conformance.broker.Broker;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.client.Clients;
@@ -14,8 +16,6 @@ import io.barnabas.conformance.client.OfficialProducer;
 import io.barnabas.conformance.client.Outgoing;
 import io.barnabas.conformance.client.Reading;
 import io.barnabas.conformance.client.Release;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.broker.BrokerProcess;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.group.Eventually;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
-import io.barnabas.network.tls.JdkTls;
-import io.barnabas.network.tls.TlsSettings;
 import io.barnabas.network.tls.issue.Authority;
 import io.barnabas.network.tls.issue.Identity;
+import io.barnabas.security.tls.JdkTls;
+import io.barnabas.security.tls.TlsSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

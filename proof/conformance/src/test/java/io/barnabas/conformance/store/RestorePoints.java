@@ -1,6 +1,6 @@
 package io.barnabas.conformance.store;
 
-import io.barnabas.broker.backup.RestorePoint;
+import io.barnabas.backup.RestorePoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

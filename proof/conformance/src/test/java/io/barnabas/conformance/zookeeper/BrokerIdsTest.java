@@ -3,9 +3,9 @@ package io.barnabas.conformance.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.BrokerProcess;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.conformance.broker.Ports;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -1,9 +1,9 @@
 package io.barnabas.conformance.zookeeper;
 
+import io.barnabas.config.ZooKeeperSettings;
 import io.barnabas.conformance.broker.ClassPath;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.group.Eventually;
-import io.barnabas.metadata.config.ZooKeeperSettings;
 import io.barnabas.zookeeper.layout.Json;
 import io.barnabas.zookeeper.session.Znode;
 import io.barnabas.zookeeper.session.ZnodeException;

@@ -1,6 +1,5 @@
 package io.barnabas.simulator.broker;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
@@ -9,6 +8,7 @@ import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.message.CreateTopicsResponse.CreatableTopicResult;
 import io.barnabas.protocol.message.DeleteTopicsRequest;
 import io.barnabas.protocol.message.DeleteTopicsResponse;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
 import java.util.List;

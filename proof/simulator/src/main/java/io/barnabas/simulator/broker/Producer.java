@@ -1,8 +1,8 @@
 package io.barnabas.simulator.broker;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.message.InitProducerIdRequest;
 import io.barnabas.protocol.message.InitProducerIdResponse;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
 import io.barnabas.simulator.batch.Sender;

@@ -1,6 +1,6 @@
 package io.barnabas.simulator.broker;
 
-import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.PartitionHistory;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.barnabas.simulator.broker;
 
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedProcess;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedProcess;
 
 /** Breaks connections and moves the wall clock while the clients of one broker process work. */
 final class Troublemaker {

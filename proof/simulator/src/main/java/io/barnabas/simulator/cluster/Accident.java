@@ -1,8 +1,8 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.controller.node.Drains;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.cluster.Mix.Feature;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SimulatedLink;
-import io.barnabas.environment.simulated.SimulatedNetwork;
+import io.barnabas.simulated.SimulatedLink;
+import io.barnabas.simulated.SimulatedNetwork;
 import io.barnabas.simulator.PartitionHistory;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.cluster.Accident.Scene;

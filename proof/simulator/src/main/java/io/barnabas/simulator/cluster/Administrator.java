@@ -1,6 +1,5 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
@@ -11,6 +10,7 @@ import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.message.DeleteTopicsRequest;
 import io.barnabas.protocol.message.ElectLeadersRequest;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.quorum.MetadataHistory;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Violation;
 import java.util.ArrayList;

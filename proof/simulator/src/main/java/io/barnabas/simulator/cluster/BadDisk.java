@@ -1,10 +1,10 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.simulated.FaultPlan;
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedVolume;
-import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulated.FaultPlan;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedWorld;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.broker.backup.RestorePoint;
+import io.barnabas.backup.RestorePoint;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedObjectStore;
 import io.barnabas.log.segment.SegmentPaths;
-import io.barnabas.replication.backup.SavedLog;
-import io.barnabas.replication.remote.RemotePartition;
+import io.barnabas.remotelog.RemotePartition;
+import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedObjectStore;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.SavedState;
 import io.barnabas.simulator.Violation;

@@ -1,8 +1,8 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.broker.backup.RestorePoint;
-import io.barnabas.broker.backup.RestorePoints;
-import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.backup.RestorePoint;
+import io.barnabas.backup.RestorePoints;
+import io.barnabas.simulated.SeededRandomness;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SimulatedObjectStore;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.record.RecordBatch;
-import io.barnabas.replication.remote.Catalog;
-import io.barnabas.replication.remote.RemoteCheckpoint;
-import io.barnabas.replication.remote.RemotePartition;
+import io.barnabas.remotelog.Catalog;
+import io.barnabas.remotelog.RemoteCheckpoint;
+import io.barnabas.remotelog.RemotePartition;
+import io.barnabas.simulated.SimulatedObjectStore;
 import io.barnabas.simulator.Violation;
 import java.io.IOException;
 import java.io.UncheckedIOException;

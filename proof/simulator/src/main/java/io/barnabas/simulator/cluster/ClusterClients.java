@@ -1,7 +1,7 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.Watch;
 import io.barnabas.simulator.WireClient;
 import java.util.HashMap;

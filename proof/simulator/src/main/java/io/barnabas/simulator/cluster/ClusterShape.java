@@ -1,11 +1,11 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedVolume;
-import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.config.PropertiesText;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.quorum.InitialVoters;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedVolume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

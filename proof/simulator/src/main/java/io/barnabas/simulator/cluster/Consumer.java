@@ -1,6 +1,5 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FetchRequest;
@@ -8,6 +7,7 @@ import io.barnabas.protocol.message.FetchRequest.FetchPartition;
 import io.barnabas.protocol.message.FetchRequest.FetchTopic;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
 import io.barnabas.simulator.batch.BatchFormat;

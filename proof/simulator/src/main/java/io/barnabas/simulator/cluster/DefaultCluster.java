@@ -1,7 +1,7 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.DiskCaps;
-import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulated.DiskCaps;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Watch;
 import java.util.Map;

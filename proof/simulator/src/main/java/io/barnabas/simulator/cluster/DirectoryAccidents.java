@@ -2,8 +2,8 @@ package io.barnabas.simulator.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.environment.simulated.FaultPlan;
-import io.barnabas.environment.simulated.SimulatedVolume;
+import io.barnabas.simulated.FaultPlan;
+import io.barnabas.simulated.SimulatedVolume;
 import io.barnabas.simulator.cluster.Accident.Scene;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedVolume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.FaultPlan;
+import io.barnabas.simulated.FaultPlan;
 
 /**
  * Plants faults in the world around the brokers, to see that the checkers find what comes of them.

@@ -1,7 +1,7 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SimulatedVolume;
-import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.Watch;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.cluster.Mix.Feature;

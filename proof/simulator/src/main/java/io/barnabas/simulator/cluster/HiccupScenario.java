@@ -1,10 +1,10 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.FaultPlan;
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedLink;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.simulated.FaultPlan;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedLink;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.Patience;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.broker.cluster.InternalTopics;
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.config.PropertiesText;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.compaction.KeyedWorkload;
 import io.barnabas.simulator.group.GroupWorkload;
 import io.barnabas.simulator.share.ShareWorkload;

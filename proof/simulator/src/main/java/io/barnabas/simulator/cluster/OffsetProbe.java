@@ -1,6 +1,5 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.DeleteRecordsRequest;
 import io.barnabas.protocol.message.DeleteRecordsResponse;
@@ -11,6 +10,7 @@ import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.message.OffsetForLeaderEpochRequest;
 import io.barnabas.protocol.message.OffsetForLeaderEpochResponse;
 import io.barnabas.record.RecordBatch;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Violation;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.metadata.config.BalancerConfig;
+import io.barnabas.config.BalancerConfig;
 import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterState;
@@ -17,6 +16,7 @@ import io.barnabas.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDi
 import io.barnabas.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDirTopic;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.UnregisterBrokerRequest;
+import io.barnabas.simulated.SeededRandomness;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

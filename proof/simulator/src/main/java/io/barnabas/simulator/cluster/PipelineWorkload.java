@@ -2,7 +2,6 @@ package io.barnabas.simulator.cluster;
 
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.Outbound;
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.DeleteRecordsRequest;
@@ -11,6 +10,7 @@ import io.barnabas.protocol.message.OffsetCommitResponse;
 import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.ClusterWorkload;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.SavedState;

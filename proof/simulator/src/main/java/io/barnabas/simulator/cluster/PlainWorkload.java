@@ -1,7 +1,7 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.record.RecordBatch;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.ClusterWorkload;
 import io.barnabas.simulator.PartitionHistory;
 import io.barnabas.simulator.Patience;

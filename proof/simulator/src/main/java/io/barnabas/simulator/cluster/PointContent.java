@@ -1,13 +1,13 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.broker.backup.RestorePoint;
+import io.barnabas.backup.RestorePoint;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.coordinator.group.GroupRecordTypes;
 import io.barnabas.coordinator.runtime.RecordCodec;
-import io.barnabas.environment.simulated.SimulatedObjectStore;
 import io.barnabas.protocol.coordinator.OffsetCommitKey;
 import io.barnabas.protocol.coordinator.OffsetCommitValue;
-import io.barnabas.replication.backup.SavedLog;
+import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.simulated.SimulatedObjectStore;
 import io.barnabas.simulator.SavedState;
 import io.barnabas.simulator.Violation;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.broker.backup.RestorePoint;
-import io.barnabas.environment.simulated.SimulatedObjectStore;
-import io.barnabas.replication.backup.Packs;
+import io.barnabas.backup.RestorePoint;
+import io.barnabas.remotelog.backup.Packs;
+import io.barnabas.simulated.SimulatedObjectStore;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Violation;
 import java.nio.ByteBuffer;

@@ -1,11 +1,11 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataRequest.MetadataRequestTopic;
 import io.barnabas.protocol.message.MetadataResponse;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponsePartition;
+import io.barnabas.simulated.SeededRandomness;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

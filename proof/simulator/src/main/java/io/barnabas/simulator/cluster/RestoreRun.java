@@ -1,12 +1,8 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.broker.backup.ClusterRestore;
+import io.barnabas.backup.ClusterRestore;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.ObjectStore;
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedObjectStore;
-import io.barnabas.environment.simulated.SimulatedProcess;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorTopic;
@@ -21,7 +17,11 @@ import io.barnabas.protocol.message.OffsetFetchResponse;
 import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.replication.backup.SavedLog;
+import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedObjectStore;
+import io.barnabas.simulated.SimulatedProcess;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.SavedState;
 import io.barnabas.simulator.Violation;

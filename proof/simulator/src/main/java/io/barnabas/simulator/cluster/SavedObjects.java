@@ -1,14 +1,14 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SimulatedObjectStore;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
-import io.barnabas.replication.backup.Packs;
-import io.barnabas.replication.backup.SavedLog;
-import io.barnabas.replication.remote.Catalog;
-import io.barnabas.replication.remote.Extent;
-import io.barnabas.replication.remote.Manifest;
-import io.barnabas.replication.remote.RemotePartition;
+import io.barnabas.remotelog.Catalog;
+import io.barnabas.remotelog.Extent;
+import io.barnabas.remotelog.Manifest;
+import io.barnabas.remotelog.RemotePartition;
+import io.barnabas.remotelog.backup.Packs;
+import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.simulated.SimulatedObjectStore;
 import io.barnabas.simulator.Violation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.Outbound;
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.EndTxnRequest;
@@ -17,6 +16,7 @@ import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.record.RecordHeader;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.ClusterWorkload;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.SavedState;

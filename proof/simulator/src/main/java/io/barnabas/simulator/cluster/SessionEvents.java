@@ -2,7 +2,6 @@ package io.barnabas.simulator.cluster;
 
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.Outbound;
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.Message;
@@ -20,6 +19,7 @@ import io.barnabas.protocol.message.InitProducerIdRequest;
 import io.barnabas.protocol.message.InitProducerIdResponse;
 import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.simulated.SeededRandomness;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,10 +1,10 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.Delays;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.simulated.Delays;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Simulation;
 import io.barnabas.simulator.Violation;

@@ -1,6 +1,5 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.PartitionImage;
@@ -14,6 +13,7 @@ import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.LogBound;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
 import io.barnabas.simulator.cluster.SessionView.Told;

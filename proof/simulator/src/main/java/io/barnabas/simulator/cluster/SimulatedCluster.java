@@ -1,11 +1,11 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SimulatedObjectStore;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.simulated.SimulatedObjectStore;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Routes;
 import io.barnabas.simulator.Watch;

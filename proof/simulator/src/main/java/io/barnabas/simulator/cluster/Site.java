@@ -1,9 +1,6 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.broker.cluster.InternalTopics;
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedVolume;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
@@ -12,6 +9,9 @@ import io.barnabas.protocol.message.AlterReplicaLogDirsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.ClusterWorkload;
 import io.barnabas.simulator.PartitionHistory;
 import io.barnabas.simulator.Patience;

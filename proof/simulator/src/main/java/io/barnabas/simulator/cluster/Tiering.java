@@ -1,6 +1,6 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.simulated.SeededRandomness;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;

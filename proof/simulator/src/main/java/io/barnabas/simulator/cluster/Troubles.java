@@ -1,8 +1,8 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedLink;
-import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedLink;
+import io.barnabas.simulated.SimulatedWorld;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

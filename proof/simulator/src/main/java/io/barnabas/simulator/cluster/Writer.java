@@ -1,13 +1,13 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.Outbound;
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.protocol.message.ProduceRequest.PartitionProduceData;
 import io.barnabas.protocol.message.ProduceRequest.TopicProduceData;
 import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.protocol.message.ProduceResponse.PartitionProduceResponse;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
 import io.barnabas.simulator.batch.BatchFormat;

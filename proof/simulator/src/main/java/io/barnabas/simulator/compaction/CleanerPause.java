@@ -1,9 +1,9 @@
 package io.barnabas.simulator.compaction;
 
-import io.barnabas.environment.simulated.SimulatedShard;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.compaction.CleanerLimits;
 import io.barnabas.log.compaction.CleanerSchedule;
+import io.barnabas.simulated.SimulatedShard;
 import io.barnabas.simulator.Watch;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.barnabas.simulator.compaction;
 
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedShard;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogListener;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.write.ShardJournal;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedShard;
 import io.barnabas.simulator.ExpectedFailure;
 import io.barnabas.simulator.Watch;
 import org.jspecify.annotations.Nullable;

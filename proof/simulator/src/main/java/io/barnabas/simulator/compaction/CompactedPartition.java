@@ -1,6 +1,5 @@
 package io.barnabas.simulator.compaction;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
@@ -8,6 +7,7 @@ import io.barnabas.log.StartPoint;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.compaction.CleanerLimits;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.simulated.SeededRandomness;
 import java.nio.file.Path;
 
 /**

@@ -1,6 +1,6 @@
 package io.barnabas.simulator.compaction;
 
-import io.barnabas.environment.simulated.FaultPlan;
+import io.barnabas.simulated.FaultPlan;
 import io.barnabas.simulator.Simulation;
 import io.barnabas.simulator.WorseFaults;
 

@@ -1,8 +1,6 @@
 package io.barnabas.simulator.compaction;
 
 import io.barnabas.environment.Outbound;
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.protocol.message.ProduceRequest.PartitionProduceData;
 import io.barnabas.protocol.message.ProduceRequest.TopicProduceData;
@@ -11,6 +9,8 @@ import io.barnabas.protocol.message.ProduceResponse.PartitionProduceResponse;
 import io.barnabas.record.Record;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.ClusterWorkload;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Routes;

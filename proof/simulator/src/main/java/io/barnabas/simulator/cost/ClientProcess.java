@@ -6,9 +6,9 @@ import io.barnabas.client.cluster.Retries;
 import io.barnabas.client.cluster.Topics;
 import io.barnabas.client.network.Connections;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.simulated.SimulatedProcess;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.protocol.channel.ChannelSettings;
+import io.barnabas.simulated.SimulatedProcess;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.cluster.Guest;
 import java.nio.file.Path;
 

@@ -1,14 +1,14 @@
 package io.barnabas.simulator.cost;
 
 import io.barnabas.client.metadata.TopicView;
-import io.barnabas.environment.simulated.Delays;
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedVolume;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsResponse;
+import io.barnabas.simulated.Delays;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.cluster.DefaultCluster;

@@ -1,8 +1,8 @@
 package io.barnabas.simulator.cost;
 
-import io.barnabas.environment.simulated.DiskCaps;
-import io.barnabas.environment.simulated.SimulatedVolume;
-import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulated.DiskCaps;
+import io.barnabas.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedWorld;
 import java.util.List;
 
 /** The disk that each node of a row has. */

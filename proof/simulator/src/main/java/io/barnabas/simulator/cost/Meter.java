@@ -1,10 +1,10 @@
 package io.barnabas.simulator.cost;
 
-import io.barnabas.environment.simulated.SimulatedDevice;
-import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.RequestFrame;
 import io.barnabas.protocol.message.ProduceRequest;
+import io.barnabas.simulated.SimulatedDevice;
+import io.barnabas.simulated.SimulatedVolume;
 import io.barnabas.simulator.cluster.Guest;
 import java.nio.ByteBuffer;
 import java.util.List;

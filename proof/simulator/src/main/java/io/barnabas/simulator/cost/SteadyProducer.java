@@ -8,7 +8,7 @@ import io.barnabas.client.produce.ProducerConfig;
 import io.barnabas.client.produce.SerializedRecord;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
-import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.Watch;
 import java.nio.ByteBuffer;

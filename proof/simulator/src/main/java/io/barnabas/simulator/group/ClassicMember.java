@@ -1,11 +1,11 @@
 package io.barnabas.simulator.group;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.HeartbeatResponse;
 import io.barnabas.protocol.message.JoinGroupResponse;
 import io.barnabas.protocol.message.LeaveGroupResponse;
 import io.barnabas.protocol.message.SyncGroupResponse;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.WireClient;
 import io.barnabas.simulator.group.ClassicRequests.Release;
 import java.util.Collections;

@@ -1,10 +1,10 @@
 package io.barnabas.simulator.group;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
 import io.barnabas.protocol.message.OffsetCommitResponse;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.WireClient;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,10 +1,10 @@
 package io.barnabas.simulator.group;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest.TopicPartitions;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.WireClient;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package io.barnabas.simulator.group;
 
-import io.barnabas.environment.simulated.FaultPlan;
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulated.FaultPlan;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.BrokerLives;
 import io.barnabas.simulator.Simulation.Outcome;
 import io.barnabas.simulator.Violation;

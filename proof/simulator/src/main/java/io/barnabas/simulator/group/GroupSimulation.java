@@ -1,6 +1,6 @@
 package io.barnabas.simulator.group;
 
-import io.barnabas.environment.simulated.FaultPlan;
+import io.barnabas.simulated.FaultPlan;
 import io.barnabas.simulator.Simulation;
 
 /**

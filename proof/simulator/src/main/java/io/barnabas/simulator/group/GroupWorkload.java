@@ -1,7 +1,7 @@
 package io.barnabas.simulator.group;
 
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.ClusterWorkload;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Routes;

@@ -1,10 +1,10 @@
 package io.barnabas.simulator.group;
 
 import io.barnabas.broker.cluster.InternalTopics;
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.BrokerLives;
 import io.barnabas.simulator.OffsetFreshness;
 import io.barnabas.simulator.Population;

@@ -1,6 +1,6 @@
 package io.barnabas.simulator.group;
 
-import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.simulated.SeededRandomness;
 
 /** Draws what members do of themselves between heartbeats. */
 enum Moods {

@@ -1,10 +1,10 @@
 package io.barnabas.simulator.group;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.message.OffsetFetchRequest;
 import io.barnabas.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.barnabas.protocol.message.OffsetFetchResponse;
 import io.barnabas.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.WireClient;
 import java.util.List;
 import java.util.Map;

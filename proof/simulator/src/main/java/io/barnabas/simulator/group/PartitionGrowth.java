@@ -1,10 +1,10 @@
 package io.barnabas.simulator.group;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreatePartitionsRequest;
 import io.barnabas.protocol.message.CreatePartitionsRequest.CreatePartitionsTopic;
 import io.barnabas.protocol.message.CreatePartitionsResponse;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.barnabas.simulator.group;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
 import io.barnabas.protocol.message.FindCoordinatorResponse;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
 import java.util.ArrayList;

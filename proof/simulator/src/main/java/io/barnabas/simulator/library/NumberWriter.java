@@ -14,7 +14,7 @@ import io.barnabas.client.produce.Sent;
 import io.barnabas.client.produce.SerializedRecord;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
-import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.Patience;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

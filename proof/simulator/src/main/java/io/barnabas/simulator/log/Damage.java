@@ -2,9 +2,9 @@ package io.barnabas.simulator.log;
 
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedVolume;
-import io.barnabas.environment.simulated.SimulatedVolume.Rot;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedVolume.Rot;
 import io.barnabas.simulator.PartitionHistory;
 import io.barnabas.simulator.batch.BatchFormat;
 import io.barnabas.simulator.batch.SeenBatch;

@@ -1,10 +1,10 @@
 package io.barnabas.simulator.log;
 
-import io.barnabas.environment.simulated.SimulatedShard;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogListener;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.write.ShardJournal;
+import io.barnabas.simulated.SimulatedShard;
 import io.barnabas.simulator.Watch;
 import io.barnabas.simulator.batch.BatchFormat;
 import io.barnabas.simulator.batch.SeenBatch;

@@ -1,8 +1,8 @@
 package io.barnabas.simulator.log;
 
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedShard;
-import io.barnabas.environment.simulated.SimulatedVolume;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedShard;
+import io.barnabas.simulated.SimulatedVolume;
 
 /** Lets a volume fill up now and then during one life of a process, and have room again. */
 final class FullDisk {

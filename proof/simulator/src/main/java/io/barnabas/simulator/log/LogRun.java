@@ -1,11 +1,11 @@
 package io.barnabas.simulator.log;
 
-import io.barnabas.environment.simulated.FaultPlan;
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedProcess;
-import io.barnabas.environment.simulated.SimulatedShard;
-import io.barnabas.environment.simulated.SimulatedVolume;
-import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulated.FaultPlan;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedProcess;
+import io.barnabas.simulated.SimulatedShard;
+import io.barnabas.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.DiskFaults;
 import io.barnabas.simulator.LifeJournal;
 import io.barnabas.simulator.NodeVolumes;

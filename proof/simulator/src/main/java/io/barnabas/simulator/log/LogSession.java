@@ -1,8 +1,8 @@
 package io.barnabas.simulator.log;
 
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedShard;
 import io.barnabas.log.PartitionLog;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedShard;
 import io.barnabas.simulator.ExpectedFailure;
 import io.barnabas.simulator.PartitionHistory;
 import io.barnabas.simulator.Watch;

@@ -1,11 +1,11 @@
 package io.barnabas.simulator.log;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.PartitionHistory;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.batch.Sender;

@@ -1,6 +1,5 @@
 package io.barnabas.simulator.mixed;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.mirror.MirrorLink;
@@ -23,6 +22,7 @@ import io.barnabas.protocol.mirror.MirrorQuestion;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.mirror.MirrorWire;
 import io.barnabas.protocol.mirror.OffsetSpan;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;

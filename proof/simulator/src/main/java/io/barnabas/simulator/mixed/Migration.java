@@ -3,7 +3,6 @@ package io.barnabas.simulator.mixed;
 import static io.barnabas.simulator.mixed.Applications.GROWING;
 import static io.barnabas.simulator.mixed.Applications.LATE;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.mirror.MirrorTopic;
@@ -12,6 +11,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreatePartitionsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.PartitionHistory;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.cluster.Mix.Feature;

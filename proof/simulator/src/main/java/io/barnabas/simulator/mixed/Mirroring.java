@@ -1,6 +1,6 @@
 package io.barnabas.simulator.mixed;
 
-import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.cluster.Mix;
 import java.util.ArrayList;
 import java.util.List;

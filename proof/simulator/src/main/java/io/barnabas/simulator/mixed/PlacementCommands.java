@@ -1,7 +1,6 @@
 package io.barnabas.simulator.mixed;
 
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.metadata.config.BalancerConfig;
+import io.barnabas.config.BalancerConfig;
 import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
@@ -10,6 +9,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsResponse;
 import io.barnabas.protocol.message.AlterReplicaLogDirsResponse;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
 import io.barnabas.simulator.cluster.Mix.Feature;

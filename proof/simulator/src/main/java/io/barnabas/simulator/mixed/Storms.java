@@ -1,7 +1,7 @@
 package io.barnabas.simulator.mixed;
 
-import io.barnabas.environment.simulated.SimulatedLink;
-import io.barnabas.environment.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedLink;
+import io.barnabas.simulated.SimulatedVolume;
 import io.barnabas.simulator.cluster.Site;
 import java.util.ArrayList;
 import java.util.List;

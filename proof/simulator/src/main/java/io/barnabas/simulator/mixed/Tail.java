@@ -1,7 +1,7 @@
 package io.barnabas.simulator.mixed;
 
-import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.record.RecordBatch;
+import io.barnabas.simulated.SimulatedVolume;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.cluster.Site;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.barnabas.simulator.quorum;
 
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Simulation;
 import io.barnabas.simulator.Watch;

@@ -1,7 +1,5 @@
 package io.barnabas.simulator.quorum;
 
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.protocol.ErrorCode;
@@ -10,6 +8,8 @@ import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.Watch;
 import java.util.List;
 

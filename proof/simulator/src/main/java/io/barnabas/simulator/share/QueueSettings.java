@@ -1,6 +1,6 @@
 package io.barnabas.simulator.share;
 
-import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.simulated.SeededRandomness;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -1,6 +1,5 @@
 package io.barnabas.simulator.share;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ShareFetchRequest;
 import io.barnabas.protocol.message.ShareFetchRequest.FetchPartition;
@@ -11,6 +10,7 @@ import io.barnabas.protocol.message.ShareFetchResponse.PartitionData;
 import io.barnabas.record.Record;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
 import io.barnabas.simulator.share.Acknowledgement.Verdict;

@@ -1,10 +1,10 @@
 package io.barnabas.simulator.share;
 
 import io.barnabas.broker.cluster.InternalTopics;
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
 import java.util.Set;

@@ -1,12 +1,11 @@
 package io.barnabas.simulator.share;
 
 import io.barnabas.broker.cluster.InternalTopics;
-import io.barnabas.console.figures.ShareDeliveries;
-import io.barnabas.environment.simulated.SimulatedWorld;
-import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.config.PropertiesText;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.observability.status.ShareDeliveries;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse;
@@ -16,6 +15,7 @@ import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConf
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.primitive.RawTaggedField;
 import io.barnabas.record.RecordBatch;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.ClusterWorkload;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Routes;

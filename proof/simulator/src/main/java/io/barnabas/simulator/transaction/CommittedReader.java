@@ -1,7 +1,6 @@
 package io.barnabas.simulator.transaction;
 
 import io.barnabas.environment.Outbound;
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchRequest.FetchPartition;
@@ -13,6 +12,7 @@ import io.barnabas.record.ControlRecordType;
 import io.barnabas.record.Record;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.Routes;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;

@@ -1,9 +1,9 @@
 package io.barnabas.simulator.transaction;
 
 import io.barnabas.broker.cluster.InternalTopics;
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.protocol.message.WriteTxnMarkersResponse;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.ClusterWorkload;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Routes;

@@ -1,7 +1,7 @@
 package io.barnabas.simulator.transaction;
 
-import io.barnabas.environment.simulated.SeededRandomness;
-import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulated.SeededRandomness;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.BrokerLives;
 import io.barnabas.simulator.OffsetFreshness;
 import io.barnabas.simulator.Population;

@@ -1,6 +1,5 @@
 package io.barnabas.simulator.transaction;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AddOffsetsToTxnResponse;
 import io.barnabas.protocol.message.AddPartitionsToTxnResponse;
@@ -8,6 +7,7 @@ import io.barnabas.protocol.message.EndTxnResponse;
 import io.barnabas.protocol.message.InitProducerIdResponse;
 import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.protocol.message.TxnOffsetCommitResponse;
+import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulator.WireClient;
 import java.util.HashMap;
 import java.util.List;

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class BackupSimulationTest {
-  private static final String BACKUP = "io.barnabas.broker.backup.";
-  private static final String REMOTE = "io.barnabas.replication.remote.";
+  private static final String BACKUP = "io.barnabas.backup.";
+  private static final String REMOTE = "io.barnabas.remotelog.";
   private static final String TORN = "records of transaction|offset of transaction";
 
   @Test
@@ -54,7 +54,7 @@ class BackupSimulationTest {
     assertFound(
         "The restored .* has|is restored with",
         Change.insteadOfCall(
-            "io.barnabas.replication.backup.SegmentWriter",
+            "io.barnabas.remotelog.backup.SegmentWriter",
             ".*markers.*",
             "contains",
             code -> code.pop2().iconst_0()));
@@ -137,7 +137,7 @@ class BackupSimulationTest {
     assertFound(
         "fills a disk",
         Change.atReturn(
-            "io.barnabas.broker.remote.DiskPressure", "isFilling", code -> code.pop().iconst_0()));
+            "io.barnabas.backup.remote.DiskPressure", "isFilling", code -> code.pop().iconst_0()));
   }
 
   @Test

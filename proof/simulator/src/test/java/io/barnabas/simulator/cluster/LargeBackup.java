@@ -2,7 +2,7 @@ package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.replication.remote.ShardStore;
+import io.barnabas.remotelog.ShardStore;
 import io.barnabas.simulator.Simulation;
 import io.barnabas.simulator.cluster.PlantedFault.Change;
 import java.lang.classfile.CodeBuilder;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * and save, and pieces and packs fill up. All checks must still pass.
  */
 public final class LargeBackup implements Simulation {
-  private static final String BACKUP = "io.barnabas.broker.backup.";
+  private static final String BACKUP = "io.barnabas.backup.";
   private static final int MB = 1 << 20;
   private static final int SHRUNK_MB = 800;
 
@@ -47,7 +47,7 @@ public final class LargeBackup implements Simulation {
                                 "shard",
                                 MethodTypeDesc.of(type(Shard.class))),
                         800)),
-            shrinking("io.barnabas.replication.remote.LogBackup"),
+            shrinking("io.barnabas.remotelog.LogBackup"),
             shrinking(BACKUP + "PackWriter"));
     return new PlantedFault(Stream.concat(harmless, Stream.of(fault)).toArray(Change[]::new))
         .simulation(BackupSimulation.class);

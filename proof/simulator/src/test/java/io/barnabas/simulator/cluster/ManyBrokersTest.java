@@ -3,9 +3,9 @@ package io.barnabas.simulator.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import io.barnabas.environment.simulated.SimulatedVolume;
-import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.protocol.ApiKey;
+import io.barnabas.simulated.SimulatedVolume;
+import io.barnabas.simulated.SimulatedWorld;
 import io.barnabas.simulator.cluster.HiccupScenario.Effect;
 import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class MirrorSimulationTest {
   private static final String REPLICATION = "io.barnabas.replication.";
-  private static final String MIRROR = REPLICATION + "mirror.PartitionMirror";
+  private static final String MIRROR = "io.barnabas.mirrorsource.PartitionMirror";
 
   private static final ClassDesc RESET =
       ClassDesc.of(REPLICATION + "MirrorPartitionMetadata$Reset");
@@ -125,7 +125,7 @@ class MirrorSimulationTest {
         it -> !it.out().isFailover(),
         "A healthy cutover is refused",
         Change.insteadOfCall(
-            "io.barnabas.broker.mirror.early.EarlyCommits",
+            "io.barnabas.mirror.early.EarlyCommits",
             "onCommit",
             "hasMirrors",
             code -> code.pop().iconst_0()));

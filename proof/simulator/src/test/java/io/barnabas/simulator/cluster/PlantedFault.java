@@ -119,13 +119,13 @@ class PlantedFault extends ClassLoader {
   boolean isShared(String name) {
     return !name.startsWith("io.barnabas.")
         || name.matches(
-            "io.barnabas.(environment|protocol|record|simulator.(Simulation|Violation))\\b.*")
+            "io.barnabas.(environment|simulated|protocol|record|simulator.(Simulation|Violation))\\b.*")
         || (isBelowReplication(name)
             && changes.stream().noneMatch(change -> isBelowReplication(change.className())));
   }
 
   private static boolean isBelowReplication(String name) {
-    return name.matches("io.barnabas.(log|metadata|quorum)\\b.*");
+    return name.matches("io.barnabas.(log|config|metadata|quorum)\\b.*");
   }
 
   @Override

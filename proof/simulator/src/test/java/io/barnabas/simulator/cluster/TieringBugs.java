@@ -2,9 +2,9 @@ package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.log.PartitionLog;
+import io.barnabas.remotelog.Catalog;
+import io.barnabas.remotelog.TieredLog;
 import io.barnabas.replication.WholeLog;
-import io.barnabas.replication.remote.Catalog;
-import io.barnabas.replication.remote.TieredLog;
 import io.barnabas.simulator.cluster.PlantedFault.Change;
 import java.lang.classfile.CodeBuilder;
 import java.lang.constant.ClassDesc;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * class's public methods.
  */
 public final class TieringBugs {
-  private static final String REMOTE = "io.barnabas.replication.remote.";
+  private static final String REMOTE = "io.barnabas.remotelog.";
   private static final Map<TieredLog, Long> FIRST_ENDS = new WeakHashMap<>();
 
   private TieringBugs() {}

@@ -25,20 +25,20 @@ import java.util.function.Consumer;
  */
 final class TrappedBroker extends PlantedFault {
   private static final ClassDesc TRAPS = ClassDesc.of(Traps.class.getName());
-  private static final String WORLD = "io.barnabas.environment.simulated.SimulatedWorld";
-  private static final String SHARD = "io.barnabas.environment.simulated.SimulatedShard";
+  private static final String WORLD = "io.barnabas.simulated.SimulatedWorld";
+  private static final String SHARD = "io.barnabas.simulated.SimulatedShard";
   private static final ClassDesc DEFECTS = ClassDesc.of(Defects.class.getName());
   private static final MethodTypeDesc GUARD =
       MethodTypeDesc.of(CD_void, ClassDesc.of("java.lang.Runnable"));
   private static final String SERVER =
-      "io.barnabas.(log|replication|metadata|coordinator|quorum|broker)\\..*";
+      "io.barnabas.(log|replication|remotelog|mirrorsource|config|metadata|coordinator|quorum|broker|backup|mirror|schedule)\\..*";
 
   @Override
   boolean isShared(String name) {
     return !name.startsWith("io.barnabas.")
         || name.equals(Traps.class.getName())
         || name.matches(
-            "io.barnabas.(environment(?!.simulated)|protocol|record|simulator.(Simulation|Violation))\\b.*");
+            "io.barnabas.(environment|protocol|record|simulator.(Simulation|Violation))\\b.*");
   }
 
   @Override

@@ -3,9 +3,9 @@ package io.barnabas.simulator.compaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.environment.simulated.FaultPlan;
-import io.barnabas.environment.simulated.FaultPlan.Fault;
-import io.barnabas.environment.simulated.FaultPlan.Kind;
+import io.barnabas.simulated.FaultPlan;
+import io.barnabas.simulated.FaultPlan.Fault;
+import io.barnabas.simulated.FaultPlan.Kind;
 import io.barnabas.simulator.FaultSearch;
 import io.barnabas.simulator.SeedRange;
 import io.barnabas.simulator.SeedRange.FailedSeedException;

@@ -3,10 +3,10 @@ package io.barnabas.simulator.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.environment.simulated.FaultPlan;
-import io.barnabas.environment.simulated.FaultPlan.Fault;
-import io.barnabas.environment.simulated.FaultPlan.Kind;
-import io.barnabas.environment.simulated.FaultPlan.Operation;
+import io.barnabas.simulated.FaultPlan;
+import io.barnabas.simulated.FaultPlan.Fault;
+import io.barnabas.simulated.FaultPlan.Kind;
+import io.barnabas.simulated.FaultPlan.Operation;
 import io.barnabas.simulator.FaultSearch;
 import io.barnabas.simulator.SeedRange;
 import io.barnabas.simulator.SeedRange.FailedSeedException;

@@ -1,19 +1,19 @@
 package io.barnabas.console.access;
 
+import static io.barnabas.config.acl.Operation.ALL;
+import static io.barnabas.config.acl.Operation.CREATE;
+import static io.barnabas.config.acl.Operation.DESCRIBE;
+import static io.barnabas.config.acl.Operation.DESCRIBE_CONFIGS;
+import static io.barnabas.config.acl.Operation.DESCRIBE_TOKENS;
+import static io.barnabas.config.acl.Operation.READ;
+import static io.barnabas.config.acl.Operation.WRITE;
+import static io.barnabas.config.acl.ResourceType.CLUSTER;
+import static io.barnabas.config.acl.ResourceType.GROUP;
+import static io.barnabas.config.acl.ResourceType.TOPIC;
+import static io.barnabas.config.acl.ResourceType.TRANSACTIONAL_ID;
+import static io.barnabas.config.acl.ResourceType.USER;
 import static io.barnabas.console.access.Rule.denying;
 import static io.barnabas.console.access.Rule.onAll;
-import static io.barnabas.metadata.acl.Operation.ALL;
-import static io.barnabas.metadata.acl.Operation.CREATE;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE_TOKENS;
-import static io.barnabas.metadata.acl.Operation.READ;
-import static io.barnabas.metadata.acl.Operation.WRITE;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.GROUP;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
-import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
-import static io.barnabas.metadata.acl.ResourceType.USER;
 
 import io.barnabas.protocol.SchemasTopic;
 import java.util.Locale;

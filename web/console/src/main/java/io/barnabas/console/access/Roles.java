@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toSet;
 
 import io.barnabas.client.admin.AclAdmin;
-import io.barnabas.metadata.acl.Acl;
-import io.barnabas.metadata.acl.AclFilter;
+import io.barnabas.config.acl.Acl;
+import io.barnabas.config.acl.AclFilter;
 import io.barnabas.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
 import io.barnabas.protocol.message.DescribeAclsResponse.AclDescription;
 import io.barnabas.protocol.message.DescribeAclsResponse.DescribeAclsResource;

@@ -1,11 +1,11 @@
 package io.barnabas.console.access;
 
 import io.barnabas.client.admin.AclAdmin;
+import io.barnabas.config.acl.Acl;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourcePattern;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.console.web.BadRequestException;
-import io.barnabas.metadata.acl.Acl;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourcePattern;
-import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
 import io.barnabas.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
 import io.barnabas.protocol.message.DescribeAclsResponse.AclDescription;

@@ -1,22 +1,22 @@
 package io.barnabas.console.access;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
-import static io.barnabas.metadata.acl.ResourceType.GROUP;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+import static io.barnabas.config.acl.Operation.DESCRIBE;
+import static io.barnabas.config.acl.Operation.DESCRIBE_CONFIGS;
+import static io.barnabas.config.acl.ResourceType.GROUP;
+import static io.barnabas.config.acl.ResourceType.TOPIC;
 
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.console.alert.Alert;
 import io.barnabas.console.alert.AlertView;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.TopicState;
-import io.barnabas.console.figures.ShareFigures;
-import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.post.Notice;
 import io.barnabas.console.topic.TopicPage;
-import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Request;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.status.ShareFigures;
+import io.barnabas.observability.web.Permit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.barnabas.console.alert;
 
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.console.alert.Finding.Kind;
 import io.barnabas.console.group.LagTrend;
 import io.barnabas.console.post.Notice;
-import io.barnabas.console.web.Permit;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.observability.web.Permit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.barnabas.console.alert;
 
 import io.barnabas.console.alert.Finding.Kind;
-import io.barnabas.console.figures.ReplicaFigures;
+import io.barnabas.observability.status.ReplicaFigures;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;

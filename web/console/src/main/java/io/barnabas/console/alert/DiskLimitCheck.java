@@ -1,7 +1,7 @@
 package io.barnabas.console.alert;
 
 import io.barnabas.console.alert.Finding.Kind;
-import io.barnabas.console.figures.DiskUsage;
+import io.barnabas.observability.status.DiskUsage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.barnabas.console.alert;
 
 import io.barnabas.console.alert.Finding.Kind;
-import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.LagTrend;
-import io.barnabas.console.group.PartitionLag;
 import io.barnabas.console.group.TransactionWaits.Wait;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.group.PartitionLag;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

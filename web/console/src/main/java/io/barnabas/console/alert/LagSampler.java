@@ -2,10 +2,10 @@ package io.barnabas.console.alert;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.console.alert.Finding.Kind;
-import io.barnabas.console.group.GroupLag;
-import io.barnabas.console.group.PartitionLag;
 import io.barnabas.console.group.TransactionWaits;
 import io.barnabas.console.history.HistoryConnection;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.group.PartitionLag;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

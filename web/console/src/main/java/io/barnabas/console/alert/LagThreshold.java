@@ -1,7 +1,7 @@
 package io.barnabas.console.alert;
 
-import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.observability.group.GroupLag;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

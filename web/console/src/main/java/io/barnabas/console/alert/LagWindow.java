@@ -1,9 +1,9 @@
 package io.barnabas.console.alert;
 
 import io.barnabas.client.TopicPartition;
-import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.LagTrend;
-import io.barnabas.console.group.PartitionLag;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.group.PartitionLag;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

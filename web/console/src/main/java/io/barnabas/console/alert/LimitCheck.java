@@ -1,7 +1,7 @@
 package io.barnabas.console.alert;
 
 import io.barnabas.console.alert.Finding.Kind;
-import io.barnabas.console.figures.ObservedBroker;
+import io.barnabas.observability.status.ObservedBroker;
 import java.util.List;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.barnabas.console.alert;
 
 import io.barnabas.console.alert.Finding.Kind;
-import io.barnabas.console.figures.MirrorLinkMetrics;
+import io.barnabas.observability.status.MirrorLinkMetrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.barnabas.console.alert;
 
 import io.barnabas.console.alert.Finding.Kind;
-import io.barnabas.console.figures.SharePartitionFigures;
+import io.barnabas.observability.status.SharePartitionFigures;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.barnabas.console.audit;
 
-import io.barnabas.console.figures.AuditEvent;
+import io.barnabas.observability.status.AuditEvent;
 
 /** Takes what the console's visitors do, for the broker's audit log. Any thread. */
 @FunctionalInterface

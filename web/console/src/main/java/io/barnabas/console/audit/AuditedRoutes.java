@@ -2,10 +2,10 @@ package io.barnabas.console.audit;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
-import io.barnabas.console.figures.AuditEvent;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
+import io.barnabas.observability.status.AuditEvent;
 import io.barnabas.protocol.ErrorCode;
 import java.util.Map;
 import java.util.function.Function;

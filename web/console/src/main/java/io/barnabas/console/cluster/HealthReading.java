@@ -1,6 +1,6 @@
 package io.barnabas.console.cluster;
 
-import static io.barnabas.console.figures.ClusterHealth.NO_CONTROLLER;
+import static io.barnabas.observability.status.ClusterHealth.NO_CONTROLLER;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
@@ -11,9 +11,9 @@ import io.barnabas.client.admin.ReassignmentAdmin;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
-import io.barnabas.console.figures.ClusterHealth;
-import io.barnabas.console.figures.ClusterHealth.Quorum;
-import io.barnabas.console.figures.PartitionFaults;
+import io.barnabas.observability.status.ClusterHealth;
+import io.barnabas.observability.status.ClusterHealth.Quorum;
+import io.barnabas.observability.status.PartitionFaults;
 import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.message.DescribeClusterResponse.DescribeClusterBroker;

@@ -1,8 +1,8 @@
 package io.barnabas.console.cluster;
 
-import static io.barnabas.console.figures.ClusterHealth.NO_CONTROLLER;
+import static io.barnabas.observability.status.ClusterHealth.NO_CONTROLLER;
 
-import io.barnabas.console.figures.ClusterHealth.Quorum;
+import io.barnabas.observability.status.ClusterHealth.Quorum;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeQuorumRequest;

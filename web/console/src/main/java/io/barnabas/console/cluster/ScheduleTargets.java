@@ -1,7 +1,7 @@
 package io.barnabas.console.cluster;
 
 import io.barnabas.client.Cluster;
-import io.barnabas.metadata.topic.ScheduleSettings;
+import io.barnabas.config.topic.ScheduleSettings;
 import io.barnabas.protocol.message.DescribeConfigsRequest;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package io.barnabas.console.group;
 
 import io.barnabas.client.Cluster;
+import io.barnabas.observability.group.GroupLag;
 import java.time.InstantSource;
 import java.util.List;
 

@@ -1,6 +1,8 @@
 package io.barnabas.console.group;
 
 import io.barnabas.console.web.Paging;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.group.PartitionLag;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Stream;

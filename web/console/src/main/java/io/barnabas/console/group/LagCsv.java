@@ -2,6 +2,7 @@ package io.barnabas.console.group;
 
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Csv;
+import io.barnabas.observability.group.GroupLag;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;

@@ -8,6 +8,8 @@ import io.barnabas.client.group.GroupOffsets;
 import io.barnabas.console.cluster.IdleBackoff;
 import io.barnabas.console.cluster.Recent;
 import io.barnabas.console.group.CommittedGroups.Group;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.group.PartitionLag;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -10,6 +10,7 @@ import io.barnabas.client.group.RecordTimes.Range;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.console.message.RecentMessages;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.observability.group.PartitionLag;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.barnabas.console.history;
 
-import io.barnabas.console.group.PartitionLag;
+import io.barnabas.observability.group.PartitionLag;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.barnabas.console.history;
 
-import io.barnabas.console.group.GroupLag;
-import io.barnabas.console.group.PartitionLag;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.group.PartitionLag;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

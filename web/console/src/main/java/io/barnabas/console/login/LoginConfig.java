@@ -1,10 +1,10 @@
 package io.barnabas.console.login;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.oidc.OidcSettings;
 import io.barnabas.console.outgoing.Url;
 import io.barnabas.http.Site;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.oidc.OidcSettings;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 

@@ -1,21 +1,22 @@
 package io.barnabas.console.login;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
+import static io.barnabas.config.acl.Operation.DESCRIBE;
+import static io.barnabas.config.acl.ResourceType.CLUSTER;
+import static io.barnabas.config.acl.ResourceType.CLUSTER_NAME;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.barnabas.console.audit.AuditSink;
-import io.barnabas.console.figures.AuditEvent;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Entrance;
-import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.Visitor;
 import io.barnabas.http.Credentials;
 import io.barnabas.http.PasswordCheck;
+import io.barnabas.observability.login.Accounts;
+import io.barnabas.observability.status.AuditEvent;
+import io.barnabas.observability.web.Permit;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.barnabas.console.login;
 
-import io.barnabas.network.login.Nonces;
+import io.barnabas.security.login.Nonces;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;

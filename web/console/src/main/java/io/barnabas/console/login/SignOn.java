@@ -1,19 +1,20 @@
 package io.barnabas.console.login;
 
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
+import io.barnabas.config.oidc.MissingGroups;
+import io.barnabas.config.oidc.OidcSettings;
 import io.barnabas.console.audit.AuditSink;
-import io.barnabas.console.figures.AuditEvent;
 import io.barnabas.console.oidc.CodeFlow;
 import io.barnabas.console.outgoing.Url;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
-import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.Visitor;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
-import io.barnabas.metadata.oidc.MissingGroups;
-import io.barnabas.metadata.oidc.OidcSettings;
+import io.barnabas.observability.login.Accounts;
+import io.barnabas.observability.status.AuditEvent;
+import io.barnabas.observability.web.Permit;
 import io.barnabas.protocol.login.LoginRefusedException;
 import java.net.URI;
 import java.util.List;

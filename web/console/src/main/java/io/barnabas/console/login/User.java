@@ -1,7 +1,8 @@
 package io.barnabas.console.login;
 
-import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Visitor;
+import io.barnabas.observability.login.Accounts;
+import io.barnabas.observability.web.Permit;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package io.barnabas.console.message;
 
-import io.barnabas.console.figures.ConsoleMemory;
+import io.barnabas.observability.status.ConsoleMemory;
 import java.util.List;
 
 /**

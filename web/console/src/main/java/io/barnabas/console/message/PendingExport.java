@@ -4,7 +4,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.consume.ConsumerRecord;
-import io.barnabas.console.topics.ScheduleStatus;
+import io.barnabas.observability.topics.ScheduleStatus;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

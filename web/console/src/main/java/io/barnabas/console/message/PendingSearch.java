@@ -4,7 +4,7 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.schema.Decoding;
-import io.barnabas.console.topics.ScheduleStatus;
+import io.barnabas.observability.topics.ScheduleStatus;
 import io.barnabas.protocol.schedule.ScheduleHeaders;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -16,7 +16,7 @@ import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
-import io.barnabas.metadata.oidc.OidcSettings;
+import io.barnabas.config.oidc.OidcSettings;
 import io.barnabas.protocol.login.LoginRefusedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.barnabas.console.oidc;
 
-import io.barnabas.metadata.acl.UserGroups;
-import io.barnabas.metadata.oidc.ClaimRules;
+import io.barnabas.config.acl.UserGroups;
+import io.barnabas.config.oidc.ClaimRules;
 import io.barnabas.protocol.login.LoginRefusedException;
 import java.util.Collection;
 import java.util.Collections;

@@ -2,10 +2,10 @@ package io.barnabas.console.operations;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.AclAdmin;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.console.access.Rule;
 import io.barnabas.console.web.BadRequestException;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;

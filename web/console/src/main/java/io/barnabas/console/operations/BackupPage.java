@@ -1,7 +1,7 @@
 package io.barnabas.console.operations;
 
-import io.barnabas.console.figures.BackupStatus;
 import io.barnabas.console.operations.MirrorsRoute.Some;
+import io.barnabas.observability.status.BackupStatus;
 import java.util.List;
 import java.util.Optional;
 

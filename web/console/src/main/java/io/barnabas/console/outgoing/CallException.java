@@ -1,6 +1,6 @@
 package io.barnabas.console.outgoing;
 
-import io.barnabas.network.proxy.ForwardProxy;
+import io.barnabas.security.proxy.ForwardProxy;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;

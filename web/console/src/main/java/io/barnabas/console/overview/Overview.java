@@ -2,9 +2,9 @@ package io.barnabas.console.overview;
 
 import io.barnabas.console.alert.Alert;
 import io.barnabas.console.cluster.ClusterState;
-import io.barnabas.console.figures.ClusterHealth.Quorum;
-import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.topic.TopicRow;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.status.ClusterHealth.Quorum;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.barnabas.console.overview;
 
 import io.barnabas.console.cluster.ClusterState;
-import io.barnabas.console.figures.ClusterHealth;
-import io.barnabas.console.figures.ClusterHealth.Quorum;
-import io.barnabas.console.group.GroupLag;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.status.ClusterHealth;
+import io.barnabas.observability.status.ClusterHealth.Quorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

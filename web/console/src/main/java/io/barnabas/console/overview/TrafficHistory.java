@@ -1,8 +1,8 @@
 package io.barnabas.console.overview;
 
 import io.barnabas.console.cluster.OffsetGrowth;
-import io.barnabas.console.figures.BrokerTraffic;
-import io.barnabas.console.figures.Traffic;
+import io.barnabas.observability.status.BrokerTraffic;
+import io.barnabas.observability.status.Traffic;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -2,6 +2,8 @@ package io.barnabas.console.queue;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ListedGroup;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.cluster.Recent;
@@ -11,8 +13,6 @@ import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.barnabas.console.queue;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
-import static io.barnabas.metadata.acl.ResourceType.GROUP;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+import static io.barnabas.config.acl.Operation.DESCRIBE;
+import static io.barnabas.config.acl.ResourceType.GROUP;
+import static io.barnabas.config.acl.ResourceType.TOPIC;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.barnabas.console.figures.ShareDeliveries;
 import io.barnabas.console.web.Paging;
-import io.barnabas.console.web.Permit;
+import io.barnabas.observability.status.ShareDeliveries;
+import io.barnabas.observability.web.Permit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

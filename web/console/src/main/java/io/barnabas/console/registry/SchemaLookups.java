@@ -1,6 +1,6 @@
 package io.barnabas.console.registry;
 
-import io.barnabas.console.web.Permit;
+import io.barnabas.observability.web.Permit;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.SchemaCatalog;
 import io.barnabas.schema.decode.DecoderCache;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
-import io.barnabas.console.web.Permit;
+import io.barnabas.observability.status.ConsoleMemory;
+import io.barnabas.observability.web.Permit;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.SchemaCatalog;
 import io.barnabas.schema.encode.EncodingBudget;

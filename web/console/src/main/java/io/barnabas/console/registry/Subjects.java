@@ -1,8 +1,8 @@
 package io.barnabas.console.registry;
 
-import io.barnabas.console.web.Permit;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
+import io.barnabas.observability.web.Permit;
 import io.barnabas.schema.SchemaCatalog;
 import java.util.List;
 

@@ -4,6 +4,8 @@ import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.registry.SchemaLookups;
 import io.barnabas.record.RecordHeader;
 import io.barnabas.schema.decode.Framed;
+import io.barnabas.schema.value.ValueDecoder;
+import io.barnabas.schema.value.ValueTooLargeException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.barnabas.console.topic;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.console.cluster.PartitionState;
-import io.barnabas.console.figures.RemoteStatus;
+import io.barnabas.observability.status.RemoteStatus;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.barnabas.console.web;
 
-import static io.barnabas.console.figures.ConsoleMemory.MESSAGE_BYTES;
-import static io.barnabas.console.figures.ConsoleMemory.SHARE;
+import static io.barnabas.observability.status.ConsoleMemory.MESSAGE_BYTES;
+import static io.barnabas.observability.status.ConsoleMemory.SHARE;
 
 /**
  * The console's share of the heap: how large each piece of work may be, and how many run at once.

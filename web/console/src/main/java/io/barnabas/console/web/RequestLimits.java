@@ -1,8 +1,8 @@
 package io.barnabas.console.web;
 
-import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.http.Exchange;
 import io.barnabas.http.RequestHead;
+import io.barnabas.observability.status.ConsoleMemory;
 import java.io.DataInputStream;
 import java.io.IOException;
 

@@ -2,19 +2,19 @@ package io.barnabas.console.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.config.acl.Operation;
 import io.barnabas.console.alert.Alert;
 import io.barnabas.console.alert.LagThreshold;
 import io.barnabas.console.alert.Silence;
 import io.barnabas.console.alert.Watch;
-import io.barnabas.console.figures.ShareActivity;
-import io.barnabas.console.figures.ShareFigures;
-import io.barnabas.console.figures.SharePartitionFigures;
-import io.barnabas.console.group.GroupLag;
-import io.barnabas.console.group.PartitionLag;
 import io.barnabas.console.history.History;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.post.Notice;
-import io.barnabas.metadata.acl.Operation;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.group.PartitionLag;
+import io.barnabas.observability.status.ShareActivity;
+import io.barnabas.observability.status.ShareFigures;
+import io.barnabas.observability.status.SharePartitionFigures;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;

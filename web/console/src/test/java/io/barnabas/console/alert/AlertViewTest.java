@@ -2,13 +2,13 @@ package io.barnabas.console.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.console.figures.ShareActivity;
-import io.barnabas.console.figures.SharePartitionFigures;
-import io.barnabas.console.group.GroupLag;
+import io.barnabas.config.acl.Operation;
 import io.barnabas.console.group.LagTrend;
-import io.barnabas.console.group.PartitionLag;
-import io.barnabas.console.web.Permit;
-import io.barnabas.metadata.acl.Operation;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.group.PartitionLag;
+import io.barnabas.observability.status.ShareActivity;
+import io.barnabas.observability.status.SharePartitionFigures;
+import io.barnabas.observability.web.Permit;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.console.alert.Finding.Kind;
-import io.barnabas.console.group.GroupLag;
-import io.barnabas.console.group.PartitionLag;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.history.HistoryConnection;
 import io.barnabas.console.post.Channel;
 import io.barnabas.console.post.Notice;
 import io.barnabas.console.post.Receiver;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.group.PartitionLag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.barnabas.console.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.console.figures.DiskUsage;
+import io.barnabas.observability.status.DiskUsage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

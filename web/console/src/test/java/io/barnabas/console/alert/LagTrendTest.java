@@ -2,10 +2,10 @@ package io.barnabas.console.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.LagTrend;
-import io.barnabas.console.group.PartitionLag;
 import io.barnabas.console.group.TransactionWaits.Wait;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.group.PartitionLag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

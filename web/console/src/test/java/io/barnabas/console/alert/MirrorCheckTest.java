@@ -2,8 +2,8 @@ package io.barnabas.console.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.console.figures.MirrorLinkMetrics;
 import io.barnabas.console.post.Notice;
+import io.barnabas.observability.status.MirrorLinkMetrics;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,8 +2,8 @@ package io.barnabas.console.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.console.figures.ShareActivity;
-import io.barnabas.console.figures.SharePartitionFigures;
+import io.barnabas.observability.status.ShareActivity;
+import io.barnabas.observability.status.SharePartitionFigures;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package io.barnabas.console.alert;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.console.figures.DiskUsage;
 import io.barnabas.console.web.Json;
+import io.barnabas.observability.status.DiskUsage;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

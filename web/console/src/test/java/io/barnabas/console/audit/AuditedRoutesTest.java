@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.Visitor;
+import io.barnabas.observability.web.Permit;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.observability.status.ConsoleMemory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;

@@ -4,8 +4,8 @@ import static java.util.concurrent.TimeUnit.DAYS;
 import static java.util.concurrent.TimeUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.console.group.GroupLag;
-import io.barnabas.console.group.PartitionLag;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.group.PartitionLag;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -2,8 +2,8 @@ package io.barnabas.console.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.console.group.GroupLag;
-import io.barnabas.console.group.PartitionLag;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.group.PartitionLag;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -2,9 +2,9 @@ package io.barnabas.console.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.console.group.GroupLag;
-import io.barnabas.console.group.PartitionLag;
 import io.barnabas.console.post.Channel;
+import io.barnabas.observability.group.GroupLag;
+import io.barnabas.observability.group.PartitionLag;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

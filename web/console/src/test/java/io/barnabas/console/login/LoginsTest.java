@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.console.ConsoleConfig;
-import io.barnabas.console.figures.AuditEvent;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.WebServer;
 import io.barnabas.http.Site;
+import io.barnabas.observability.login.Accounts;
+import io.barnabas.observability.status.AuditEvent;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.consume.ConsumerRecord;
-import io.barnabas.console.schema.ValueDecoder;
 import io.barnabas.record.TimestampType;
+import io.barnabas.schema.value.ValueDecoder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

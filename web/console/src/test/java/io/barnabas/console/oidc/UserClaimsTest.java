@@ -3,8 +3,8 @@ package io.barnabas.console.oidc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.metadata.oidc.ClaimRules;
-import io.barnabas.metadata.oidc.MissingGroups;
+import io.barnabas.config.oidc.ClaimRules;
+import io.barnabas.config.oidc.MissingGroups;
 import io.barnabas.protocol.login.LoginRefusedException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

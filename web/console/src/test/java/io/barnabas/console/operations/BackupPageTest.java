@@ -2,8 +2,8 @@ package io.barnabas.console.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.console.figures.BackupStatus;
-import io.barnabas.console.figures.RemoteStatus;
+import io.barnabas.observability.status.BackupStatus;
+import io.barnabas.observability.status.RemoteStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.barnabas.network.proxy.Proxies;
+import io.barnabas.security.proxy.Proxies;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

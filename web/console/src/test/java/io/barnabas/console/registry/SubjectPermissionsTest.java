@@ -2,18 +2,18 @@ package io.barnabas.console.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.console.ConsoleConfig;
 import io.barnabas.console.access.Permissions;
 import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.web.Entrance;
-import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.Visitor;
 import io.barnabas.console.web.WebServer;
 import io.barnabas.http.Site;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.observability.web.Permit;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

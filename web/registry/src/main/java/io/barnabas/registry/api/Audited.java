@@ -1,6 +1,6 @@
 package io.barnabas.registry.api;
 
-import io.barnabas.console.figures.AuditEvent.Kind;
+import io.barnabas.observability.status.AuditEvent.Kind;
 import io.barnabas.registry.http.Request;
 import io.barnabas.registry.store.RegistryError;
 import io.barnabas.registry.store.RegistryException;

@@ -2,7 +2,7 @@ package io.barnabas.registry.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.barnabas.metadata.acl.Operation;
+import io.barnabas.config.acl.Operation;
 import io.barnabas.registry.Registry;
 import io.barnabas.registry.http.Request;
 import io.barnabas.registry.http.Response;

@@ -1,7 +1,7 @@
 package io.barnabas.registry.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.metadata.acl.Operation;
+import io.barnabas.config.acl.Operation;
 import io.barnabas.registry.http.Request;
 import io.barnabas.registry.store.RegistryError;
 import io.barnabas.registry.store.StoredJson;

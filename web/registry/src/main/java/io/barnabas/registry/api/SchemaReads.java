@@ -1,7 +1,7 @@
 package io.barnabas.registry.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.barnabas.console.figures.AuditEvent.Kind;
+import io.barnabas.observability.status.AuditEvent.Kind;
 import io.barnabas.registry.Registry;
 import io.barnabas.registry.http.HttpError;
 import io.barnabas.registry.http.Request;

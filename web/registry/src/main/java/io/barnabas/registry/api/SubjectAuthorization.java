@@ -2,8 +2,8 @@ package io.barnabas.registry.api;
 
 import static io.barnabas.schema.SchemaCatalog.topicOf;
 
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.registry.http.Request;
 import io.barnabas.registry.store.RegistryState;
 import io.barnabas.registry.store.Settings;

@@ -1,6 +1,6 @@
 package io.barnabas.registry.api;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
+import static io.barnabas.config.acl.Operation.DESCRIBE;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.registry.Registry;

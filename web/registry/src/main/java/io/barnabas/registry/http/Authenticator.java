@@ -1,14 +1,14 @@
 package io.barnabas.registry.http;
 
-import io.barnabas.console.figures.AuditEvent.Kind;
+import io.barnabas.config.HttpEndpoint;
+import io.barnabas.config.acl.Requester;
 import io.barnabas.http.Credentials;
 import io.barnabas.http.Exchange;
 import io.barnabas.http.PasswordCheck;
-import io.barnabas.metadata.acl.Requester;
-import io.barnabas.metadata.config.HttpEndpoint;
 import io.barnabas.observability.http.ListenerAccess;
 import io.barnabas.observability.http.PluginLogins;
 import io.barnabas.observability.http.PluginLogins.Login;
+import io.barnabas.observability.status.AuditEvent.Kind;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.login.CertificateNames;
 import io.barnabas.protocol.login.LoginRefusedException;

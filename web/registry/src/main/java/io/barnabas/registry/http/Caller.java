@@ -1,12 +1,12 @@
 package io.barnabas.registry.http;
 
-import io.barnabas.console.figures.AuditEvent.Kind;
-import io.barnabas.console.web.Permit;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.Requester;
-import io.barnabas.metadata.acl.ResourceType;
-import io.barnabas.metadata.acl.UserGroups;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.Requester;
+import io.barnabas.config.acl.ResourceType;
+import io.barnabas.config.acl.UserGroups;
 import io.barnabas.observability.http.ListenerAccess;
+import io.barnabas.observability.status.AuditEvent.Kind;
+import io.barnabas.observability.web.Permit;
 import java.util.function.BooleanSupplier;
 
 /**

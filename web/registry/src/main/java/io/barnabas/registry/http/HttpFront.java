@@ -1,18 +1,18 @@
 package io.barnabas.registry.http;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HttpEndpoint;
+import io.barnabas.config.InvalidConfigException;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.http.HttpServer;
 import io.barnabas.http.ServerLimits;
 import io.barnabas.http.Site;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HttpEndpoint;
-import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.network.ProcessResources;
-import io.barnabas.network.tls.InvalidTlsException;
 import io.barnabas.network.tls.TlsContext;
-import io.barnabas.network.tls.TlsSettings;
 import io.barnabas.observability.guard.BrowserGuard;
 import io.barnabas.observability.http.ListenerAccess;
+import io.barnabas.security.tls.InvalidTlsException;
+import io.barnabas.security.tls.TlsSettings;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.barnabas.registry.proxy;
 
-import io.barnabas.metadata.quota.QuotaKey;
+import io.barnabas.config.quota.QuotaKey;
 import io.barnabas.observability.http.ListenerAccess;
 import io.barnabas.registry.http.Caller;
 import io.barnabas.registry.http.HttpError;

@@ -1,9 +1,9 @@
 package io.barnabas.registry.proxy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.console.figures.AuditEvent.Kind;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
+import io.barnabas.observability.status.AuditEvent.Kind;
 import io.barnabas.registry.Registry;
 import io.barnabas.registry.http.Caller;
 import io.barnabas.registry.http.HttpError;

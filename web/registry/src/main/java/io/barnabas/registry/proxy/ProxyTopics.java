@@ -1,18 +1,18 @@
 package io.barnabas.registry.proxy;
 
-import static io.barnabas.metadata.acl.Operation.CREATE;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+import static io.barnabas.config.acl.Operation.CREATE;
+import static io.barnabas.config.acl.ResourceType.CLUSTER;
+import static io.barnabas.config.acl.ResourceType.CLUSTER_NAME;
+import static io.barnabas.config.acl.ResourceType.TOPIC;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.metadata.MetadataReading;
 import io.barnabas.client.metadata.TopicView;
-import io.barnabas.console.figures.AuditEvent.Kind;
-import io.barnabas.metadata.acl.Operation;
+import io.barnabas.config.acl.Operation;
 import io.barnabas.observability.http.ListenerAccess;
+import io.barnabas.observability.status.AuditEvent.Kind;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.registry.http.Caller;
 import io.barnabas.registry.http.HttpError;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.metadata.TopicView;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.quota.QuotaKey;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.quota.QuotaKey;
 import io.barnabas.registry.http.HttpError;
 import io.barnabas.registry.http.Request;
 import io.barnabas.registry.http.Response;

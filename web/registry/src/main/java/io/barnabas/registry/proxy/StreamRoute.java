@@ -2,8 +2,8 @@ package io.barnabas.registry.proxy;
 
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.metadata.TopicView;
+import io.barnabas.config.acl.Operation;
 import io.barnabas.http.EventWriter;
-import io.barnabas.metadata.acl.Operation;
 import io.barnabas.registry.http.HttpError;
 import io.barnabas.registry.http.Request;
 import io.barnabas.registry.http.Response;

@@ -16,7 +16,7 @@ import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.admin.ReassignmentAdmin;
 import io.barnabas.client.admin.TopicAdmin;
-import io.barnabas.metadata.acl.SchemasClaim;
+import io.barnabas.config.acl.SchemasClaim;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.registry.store.SchemasPartition.Route;
 import java.util.ArrayList;

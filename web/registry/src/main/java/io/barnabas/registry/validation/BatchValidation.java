@@ -2,9 +2,9 @@ package io.barnabas.registry.validation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.config.topic.ValidationSettings;
+import io.barnabas.config.topic.ValidationSettings.Strategy;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.topic.ValidationSettings;
-import io.barnabas.metadata.topic.ValidationSettings.Strategy;
 import io.barnabas.record.BatchRule;
 import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.RecordScanner;

@@ -1,6 +1,6 @@
 package io.barnabas.registry.validation;
 
-import io.barnabas.metadata.topic.ValidationSettings.Strategy;
+import io.barnabas.config.topic.ValidationSettings.Strategy;
 import io.barnabas.registry.store.RegistryState;
 import io.barnabas.registry.store.Settings;
 import io.barnabas.registry.store.StoredVersion;

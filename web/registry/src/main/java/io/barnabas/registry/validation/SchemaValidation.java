@@ -1,13 +1,13 @@
 package io.barnabas.registry.validation;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.console.topics.FailingClient;
+import io.barnabas.config.acl.Requester;
+import io.barnabas.config.topic.ValidationSettings;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.acl.Requester;
-import io.barnabas.metadata.topic.ValidationSettings;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricType;
 import io.barnabas.observability.metrics.MetricWriter;
+import io.barnabas.observability.topics.FailingClient;
 import io.barnabas.record.BatchRule;
 import io.barnabas.registry.Registry;
 import java.util.HashMap;

@@ -1,14 +1,14 @@
 package io.barnabas.registry.http;
 
 import io.barnabas.client.Cluster;
-import io.barnabas.console.figures.AuditEvent;
-import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.Requester;
-import io.barnabas.metadata.acl.ResourceType;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
-import io.barnabas.metadata.quota.QuotaKey;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.Requester;
+import io.barnabas.config.acl.ResourceType;
+import io.barnabas.config.quota.QuotaKey;
 import io.barnabas.observability.http.ListenerAccess;
+import io.barnabas.observability.status.AuditEvent;
 import io.barnabas.protocol.login.LoginRefusedException;
 import io.barnabas.protocol.login.TokenVerifier;
 import java.util.HashMap;

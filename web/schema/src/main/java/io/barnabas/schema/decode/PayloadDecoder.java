@@ -1,11 +1,11 @@
 package io.barnabas.schema.decode;
 
-import io.barnabas.console.schema.AvroDecoder;
-import io.barnabas.console.schema.ValueTooLargeException;
 import io.barnabas.schema.AvroSchema;
 import io.barnabas.schema.JsonSchema;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.ProtobufSchema;
+import io.barnabas.schema.value.AvroDecoder;
+import io.barnabas.schema.value.ValueTooLargeException;
 import java.io.IOException;
 
 /** Decodes the payloads of one schema to JSON. Thread-safe. */

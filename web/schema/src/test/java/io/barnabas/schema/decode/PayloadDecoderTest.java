@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.TextFormat;
-import io.barnabas.console.schema.ValueTooLargeException;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.ReferenceResolver;
 import io.barnabas.schema.SchemaParser;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
+import io.barnabas.schema.value.ValueTooLargeException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Base64;

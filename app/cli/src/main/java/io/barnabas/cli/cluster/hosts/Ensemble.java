@@ -2,7 +2,7 @@ package io.barnabas.cli.cluster.hosts;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.network.BrokerAddress;
-import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.config.PropertiesText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.barnabas.cli.cluster.hosts;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.TopicView;
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.metadata.placement.Redundancy;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.barnabas.cli.cluster.hosts;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.network.BrokerAddress;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.Listener.SecurityProtocol;
-import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.Listener.SecurityProtocol;
+import io.barnabas.config.PropertiesText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

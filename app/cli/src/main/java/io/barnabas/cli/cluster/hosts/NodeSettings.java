@@ -1,10 +1,10 @@
 package io.barnabas.cli.cluster.hosts;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.Listener;
-import io.barnabas.metadata.config.Listeners;
-import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.Listener;
+import io.barnabas.config.Listeners;
+import io.barnabas.config.PropertiesText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

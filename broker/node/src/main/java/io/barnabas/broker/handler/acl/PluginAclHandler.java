@@ -1,7 +1,7 @@
 package io.barnabas.broker.handler.acl;
 
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
+import static io.barnabas.config.acl.ResourceType.CLUSTER;
+import static io.barnabas.config.acl.ResourceType.CLUSTER_NAME;
 
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.partition.Failure;

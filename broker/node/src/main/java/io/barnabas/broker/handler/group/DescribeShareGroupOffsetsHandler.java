@@ -1,7 +1,7 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.config.acl.ResourceType.TOPIC;
 import static io.barnabas.environment.task.Stages.recovery;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.coordinator.HostedCoordinators;
@@ -11,8 +11,6 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.share.SharePartitions;
-import io.barnabas.console.figures.ShareDeliveries;
-import io.barnabas.console.figures.ShareRecord;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.share.ShareGroups;
 import io.barnabas.coordinator.runtime.Decision;
@@ -24,6 +22,8 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.observability.status.ShareDeliveries;
+import io.barnabas.observability.status.ShareRecord;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestTopic;

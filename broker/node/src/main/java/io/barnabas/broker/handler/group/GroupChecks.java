@@ -1,6 +1,6 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+import static io.barnabas.config.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.protocol.ErrorCode;

@@ -1,9 +1,9 @@
 package io.barnabas.broker.handler.group;
 
 import static io.barnabas.broker.access.ApiPermissions.TO_ACT_AS_BROKER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
-import static io.barnabas.metadata.acl.ResourceType.GROUP;
+import static io.barnabas.config.acl.ResourceType.CLUSTER;
+import static io.barnabas.config.acl.ResourceType.CLUSTER_NAME;
+import static io.barnabas.config.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.access.Sifted;
 import io.barnabas.broker.coordinator.HostedCoordinators;

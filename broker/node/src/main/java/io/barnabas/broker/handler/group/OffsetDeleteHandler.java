@@ -1,7 +1,7 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.ResourceType.GROUP;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+import static io.barnabas.config.acl.ResourceType.GROUP;
+import static io.barnabas.config.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Sifted;
 import io.barnabas.broker.coordinator.HostedCoordinators;

@@ -1,6 +1,6 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.ResourceType.GROUP;
+import static io.barnabas.config.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.group.ProtocolGate;

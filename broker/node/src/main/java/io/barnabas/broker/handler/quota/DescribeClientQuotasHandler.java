@@ -2,8 +2,8 @@ package io.barnabas.broker.handler.quota;
 
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.config.quota.Quotas;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.quota.Quotas;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeClientQuotasRequest;
 import io.barnabas.protocol.message.DescribeClientQuotasResponse;

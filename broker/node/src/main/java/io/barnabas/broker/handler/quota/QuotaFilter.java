@@ -2,7 +2,7 @@ package io.barnabas.broker.handler.quota;
 
 import static io.barnabas.protocol.RefusedException.invalidRequest;
 
-import io.barnabas.metadata.quota.QuotaEntity;
+import io.barnabas.config.quota.QuotaEntity;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeClientQuotasRequest;

@@ -4,7 +4,7 @@ import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.ResourceType;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.token.TokenOffice;
 import io.barnabas.protocol.ErrorCode;

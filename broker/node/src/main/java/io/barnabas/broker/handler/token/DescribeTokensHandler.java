@@ -2,10 +2,10 @@ package io.barnabas.broker.handler.token;
 
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.config.acl.ResourceType;
+import io.barnabas.config.token.DelegationToken;
+import io.barnabas.config.token.TokenTerms;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.token.DelegationToken;
-import io.barnabas.metadata.token.TokenTerms;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.message.DescribeDelegationTokenRequest;

@@ -4,7 +4,7 @@ import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.metadata.acl.Requester;
+import io.barnabas.config.acl.Requester;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;

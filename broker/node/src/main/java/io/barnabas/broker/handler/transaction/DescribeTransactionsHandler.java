@@ -1,7 +1,7 @@
 package io.barnabas.broker.handler.transaction;
 
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
-import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
+import static io.barnabas.config.acl.ResourceType.TOPIC;
+import static io.barnabas.config.acl.ResourceType.TRANSACTIONAL_ID;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.coordinator.HostedCoordinators;

@@ -1,6 +1,6 @@
 package io.barnabas.broker.handler.transaction;
 
-import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
+import static io.barnabas.config.acl.ResourceType.TRANSACTIONAL_ID;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.partition.Failure;

@@ -1,10 +1,10 @@
 package io.barnabas.broker.handler.transaction;
 
 import static io.barnabas.broker.access.ApiPermissions.TO_PRODUCE;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
-import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
+import static io.barnabas.config.acl.ResourceType.CLUSTER;
+import static io.barnabas.config.acl.ResourceType.CLUSTER_NAME;
+import static io.barnabas.config.acl.ResourceType.TOPIC;
+import static io.barnabas.config.acl.ResourceType.TRANSACTIONAL_ID;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.coordinator.HostedCoordinators;

@@ -1,10 +1,10 @@
 package io.barnabas.broker.security.token;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.network.login.OAuthEndpoint;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.InvalidConfigException;
 import io.barnabas.protocol.login.LoginRefusedException;
 import io.barnabas.protocol.login.TokenVerifier;
+import io.barnabas.security.login.OAuthEndpoint;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

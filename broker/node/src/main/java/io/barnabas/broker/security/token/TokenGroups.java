@@ -2,10 +2,10 @@ package io.barnabas.broker.security.token;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.metadata.acl.Acls;
-import io.barnabas.metadata.acl.UserGroups;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.oidc.MissingGroups;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.acl.Acls;
+import io.barnabas.config.acl.UserGroups;
+import io.barnabas.config.oidc.MissingGroups;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.login.LoginRefusedException;
 import java.util.HashSet;

@@ -3,10 +3,10 @@ package io.barnabas.broker.security.token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.PropertiesText;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.login.BearerServer;
 import io.barnabas.protocol.login.LoginRefusedException;

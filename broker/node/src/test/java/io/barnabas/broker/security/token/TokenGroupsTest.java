@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.metadata.acl.Acls;
-import io.barnabas.metadata.acl.UserGroups;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.PropertiesText;
+import io.barnabas.config.acl.Acls;
+import io.barnabas.config.acl.UserGroups;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;

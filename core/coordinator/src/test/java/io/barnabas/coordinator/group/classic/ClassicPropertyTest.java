@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.coordinator.group.Group;
 import io.barnabas.coordinator.group.script.Stage;
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.simulated.SeededRandomness;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;

@@ -2,8 +2,8 @@ package io.barnabas.coordinator.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.property.Property;
+import io.barnabas.simulated.SeededRandomness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

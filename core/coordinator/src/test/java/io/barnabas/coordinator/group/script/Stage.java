@@ -7,7 +7,7 @@ import io.barnabas.coordinator.runtime.StateMachine;
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.Timers;
-import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulated.SimulatedWorld;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.function.Consumer;

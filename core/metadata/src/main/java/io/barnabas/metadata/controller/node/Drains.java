@@ -1,7 +1,7 @@
 package io.barnabas.metadata.controller.node;
 
-import io.barnabas.metadata.config.BalancerConfig;
-import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.config.BalancerConfig;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;

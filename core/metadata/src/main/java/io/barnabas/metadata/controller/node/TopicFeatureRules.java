@@ -1,15 +1,15 @@
 package io.barnabas.metadata.controller.node;
 
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.TopicConfig;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.TopicConfig;
+import io.barnabas.config.topic.ScheduleSettings;
+import io.barnabas.config.topic.ValidationSettings;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.CoordinatorTopics;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.Tiering;
-import io.barnabas.metadata.topic.ScheduleSettings;
-import io.barnabas.metadata.topic.ValidationSettings;
 import io.barnabas.protocol.SchemasTopic;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import java.util.Map;

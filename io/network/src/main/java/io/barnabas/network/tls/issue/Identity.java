@@ -1,6 +1,6 @@
 package io.barnabas.network.tls.issue;
 
-import io.barnabas.network.tls.PemText;
+import io.barnabas.security.tls.PemText;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;

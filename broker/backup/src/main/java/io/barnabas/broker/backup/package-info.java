@@ -1,5 +1,0 @@
-/** The backup of the metadata, deleted topics in the bucket, and restores. */
-@NullMarked
-package io.barnabas.broker.backup;
-
-import org.jspecify.annotations.NullMarked;

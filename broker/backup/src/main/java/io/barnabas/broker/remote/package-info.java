@@ -1,2 +1,0 @@
-/** Plugs tiered storage and backup into the node: the bucket, its owner and its metrics. */
-package io.barnabas.broker.remote;

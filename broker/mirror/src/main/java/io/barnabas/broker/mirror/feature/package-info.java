@@ -1,2 +1,0 @@
-/** Plugs mirroring into the node. */
-package io.barnabas.broker.mirror.feature;

@@ -1,2 +1,0 @@
-/** Coordinates mirror links: topics, offsets, ACLs, cutover and failback. */
-package io.barnabas.broker.mirror;

@@ -1,0 +1,161 @@
+package io.barnabas.mirror;
+
+import io.barnabas.environment.task.Stages;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorPartition.End;
+import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.mirror.MirrorProgress.Gaps;
+import io.barnabas.protocol.mirror.MirrorProgress.Phase;
+import io.barnabas.protocol.mirror.MirrorState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Takes the steps that need only this cluster's leaders: marks partitions as begun, and brings
+ * stopping topics to PROMOTED. An offline partition holds back only its own topic.
+ */
+record Promotion(String link, Destination local) {
+  /** Returns the topics that need another step. */
+  List<MirrorTopic> pending() {
+    return Stream.concat(
+            local.mirrors(link, MirrorState.STOPPING, MirrorState.SEALING).stream(),
+            local.following(link).stream().filter(it -> !numbers(it).allMatch(it::hasBegun)))
+        .toList();
+  }
+
+  /** Completes with the reasons why promotions are still waiting. */
+  CompletionStage<List<Note>> advance(List<MirrorTopic> topics) {
+    return local
+        .progress(link, topics)
+        .thenCompose(progress -> keepGaps(progress).thenCompose(_ -> advance(topics, progress)));
+  }
+
+  /** Stores the gaps of leaders up to 0.5.0, which have no {@link GapWriter}. Never fails. */
+  CompletionStage<?> keepGaps() {
+    return Stages.settled(local.progress(link, local.following(link)).thenCompose(this::keepGaps));
+  }
+
+  /**
+   * Ignores failures, such as a rejection by a 0.3.0 controller, so that they cannot block a
+   * promotion.
+   */
+  private CompletionStage<?> keepGaps(Map<TopicPartition, MirrorProgress> progress) {
+    Map<String, Map<Integer, Gaps>> skipped = new TreeMap<>();
+    for (MirrorProgress it : progress.values()) {
+      if (it.gaps().offsets() > 0) {
+        skipped.computeIfAbsent(it.topic(), _ -> new TreeMap<>()).put(it.partition(), it.gaps());
+      }
+    }
+    return Stages.settled(
+        Stages.each(
+            local.home(),
+            skipped.entrySet(),
+            1,
+            its ->
+                MirrorTopic.of(local.image(), its.getKey())
+                    .map(topic -> keepGaps(topic, its.getValue()))
+                    .orElse(Stages.done())));
+  }
+
+  private CompletionStage<Void> keepGaps(MirrorTopic topic, Map<Integer, Gaps> gaps) {
+    gaps.entrySet().removeIf(it -> it.getValue().equals(topic.gaps(it.getKey())));
+    return gaps.isEmpty()
+        ? Stages.done()
+        : local.submit(link, new MirrorCommand.NoteGaps(topic.seen(), gaps));
+  }
+
+  private CompletionStage<List<Note>> advance(
+      List<MirrorTopic> topics, Map<TopicPartition, MirrorProgress> progress) {
+    List<MirrorCommand.Begun> begun = new ArrayList<>();
+    List<MirrorCommand.Ends> stopped = new ArrayList<>();
+    List<MirrorCommand.Seen> sealed = new ArrayList<>();
+    List<Note> waiting = new ArrayList<>();
+    for (MirrorTopic topic : topics) {
+      Phase awaited = awaited(topic.state());
+      List<MirrorProgress> ready = new ArrayList<>();
+      numbers(topic)
+          .mapToObj(it -> new TopicPartition(topic.name(), it))
+          .forEach(
+              name -> {
+                MirrorProgress one = progress.get(name);
+                if (one != null && one.phase() == awaited) {
+                  ready.add(one);
+                } else if (awaited != Phase.COPYING) {
+                  waiting.add(
+                      new Note(
+                          "partition",
+                          name.toString(),
+                          one == null
+                              ? Cutover.NO_LEADER
+                              : one.problem().isEmpty()
+                                  ? "its replicas are finishing the copy"
+                                  : one.problem()));
+                }
+              });
+      boolean isWhole = ready.size() == topic.topic().partitions().size();
+      if (awaited == Phase.COPYING) {
+        begun.add(
+            new MirrorCommand.Begun(
+                topic.seen(),
+                ready.stream()
+                    .map(MirrorProgress::partition)
+                    .filter(it -> !topic.hasBegun(it))
+                    .toList()));
+      } else if (isWhole && awaited == Phase.STOPPED) {
+        stopped.add(ends(topic, ready));
+      } else if (isWhole) {
+        sealed.add(topic.seen());
+      }
+    }
+    begun.removeIf(it -> it.partitions().isEmpty());
+    return submit(sealed, MirrorCommand.Promote::new)
+        .thenCompose(_ -> submit(stopped, MirrorCommand.Seal::new))
+        .thenCompose(_ -> submit(begun, MirrorCommand.Begin::new))
+        .thenApply(_ -> waiting);
+  }
+
+  private static Phase awaited(MirrorState state) {
+    return switch (state) {
+      case MIRRORING, DRAINING, PAUSED -> Phase.COPYING;
+      case STOPPING -> Phase.STOPPED;
+      case SEALING, PROMOTED -> Phase.SEALED;
+    };
+  }
+
+  /**
+   * A new leader may not know the source's end offset. In a cutover the high watermark stands in,
+   * because the two have been compared.
+   */
+  private static MirrorCommand.Ends ends(MirrorTopic topic, List<MirrorProgress> partitions) {
+    return new MirrorCommand.Ends(
+        topic.seen(),
+        partitions.stream()
+            .map(
+                it ->
+                    new End(
+                        it.highWatermark(),
+                        topic.isFailover()
+                            ? it.sourceEndOffset()
+                            : Math.max(it.sourceEndOffset(), it.highWatermark()),
+                        it.openTransactions()))
+            .toList(),
+        partitions.stream().map(MirrorProgress::leaderEpoch).toList());
+  }
+
+  private <T> CompletionStage<Void> submit(
+      List<T> topics, Function<List<T>, MirrorCommand> command) {
+    return topics.isEmpty() ? Stages.done() : local.submit(link, command.apply(topics));
+  }
+
+  private static IntStream numbers(MirrorTopic topic) {
+    return IntStream.range(0, topic.topic().partitions().size());
+  }
+}

@@ -1,0 +1,2 @@
+/** Plugs mirroring into the node. */
+package io.barnabas.mirror.feature;

@@ -1,0 +1,2 @@
+/** Coordinates mirror links: topics, offsets, ACLs, cutover and failback. */
+package io.barnabas.mirror;

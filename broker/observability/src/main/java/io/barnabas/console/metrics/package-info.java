@@ -1,5 +1,0 @@
-/** The figures under the names that Kafka gives them, for JMX and for Prometheus. */
-@NullMarked
-package io.barnabas.console.metrics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What features report about a topic, in tagged fields that Kafka skips. */
-@NullMarked
-package io.barnabas.console.topics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Delivers the records of schedule topics to their targets. docs/internals/scheduling.md explains
- * it.
- */
-@NullMarked
-package io.barnabas.broker.schedule;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,45 @@
+package io.barnabas.schedule;
+
+import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.environment.ResourceBudget;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.StateMemory;
+import io.barnabas.environment.Transport;
+import io.barnabas.metadata.controller.node.FeatureSupport;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.FeatureRange;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** What all schedule partitions of a broker share. Thread-safe. */
+record ScheduleContext(
+    BrokerConfig config,
+    Supplier<ClusterImage> image,
+    List<Shard> shards,
+    Function<Shard, Transport> transport,
+    TrustedClock clock,
+    StateMemory.Account memory,
+    Refusals refusals) {
+
+  /** Until then, a leader stores only what 0.5.0 reads in the same way. */
+  static boolean isUpgraded(ClusterImage image) {
+    return new FeatureSupport(FeatureRange.schedulingByKey(), image).isOnAllBrokers();
+  }
+
+  OtherBrokers connect(Shard shard) {
+    return new OtherBrokers(config, shards, transport.apply(shard), image);
+  }
+
+  /** Returns the record size limit, needed because delivery keeps several copies on the heap. */
+  long maxRecordBytes() {
+    return shards.getFirst().budget().largestItem(ResourceBudget.Share.DECOMPRESSION);
+  }
+
+  Map<String, String> configsOf(String topic) {
+    return image.get().configs(ConfigResource.ofTopic(topic));
+  }
+}

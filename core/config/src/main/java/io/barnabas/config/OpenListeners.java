@@ -1,0 +1,65 @@
+package io.barnabas.config;
+
+import io.barnabas.config.acl.Authorizer;
+import io.barnabas.protocol.Principal;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Warns of listeners at which everybody on the network may do everything. */
+public final class OpenListeners {
+  private OpenListeners() {}
+
+  /** A line for each; none where an authorizer keeps the nameless out. */
+  static List<String> warnings(BrokerConfig config) {
+    return config.authorizer().filter(OpenListeners::keepsOut).isPresent()
+        ? List.of()
+        : all(config)
+            .filter(listener -> isOpen(config, listener))
+            .map(
+                listener ->
+                    "Everybody who reaches %s may read, change and delete everything. To let in only those you know: bin/barnabas secure"
+                        .formatted(listener))
+            .toList();
+  }
+
+  /** Says what the settings do that those of a secured broker must not. */
+  public static Optional<String> whyNotSecured(BrokerConfig config) {
+    if (!warnings(config).isEmpty()) {
+      return Optional.of("let everybody in");
+    }
+    return unencrypted(config).isEmpty() || all(config).anyMatch(it -> it.protocol().isEncrypted())
+        ? Optional.empty()
+        : Optional.of("encrypt nothing");
+  }
+
+  /** The listeners without TLS that other machines can reach. */
+  public static List<Listener> unencrypted(BrokerConfig config) {
+    return all(config)
+        .filter(it -> !it.protocol().isEncrypted() && !isLoopback(it.host()))
+        .toList();
+  }
+
+  private static Stream<Listener> all(BrokerConfig config) {
+    return Stream.concat(
+        config.listeners().bound().stream(), config.listeners().controllers().stream());
+  }
+
+  static boolean keepsOut(Authorizer authorizer) {
+    return !authorizer.allowsWithoutAcls()
+        && !authorizer.superUsers().contains(Principal.ANONYMOUS.toString());
+  }
+
+  /** TLS alone asks nobody who it is. */
+  private static boolean isOpen(BrokerConfig config, Listener listener) {
+    boolean wantsCertificate =
+        listener.protocol().isEncrypted()
+            && "required".equalsIgnoreCase(config.textOf(listener.name(), "ssl.client.auth"));
+    return !listener.protocol().hasLogin() && !wantsCertificate && !isLoopback(listener.host());
+  }
+
+  /** Only this machine reaches these. */
+  public static boolean isLoopback(String host) {
+    return host.equalsIgnoreCase("localhost") || host.equals("::1") || host.startsWith("127.");
+  }
+}

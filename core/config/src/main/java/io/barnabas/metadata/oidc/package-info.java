@@ -1,5 +1,0 @@
-/** The settings of single sign-on, which the broker and the console both read. */
-@NullMarked
-package io.barnabas.metadata.oidc;
-
-import org.jspecify.annotations.NullMarked;

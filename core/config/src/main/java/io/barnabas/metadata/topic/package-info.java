@@ -1,5 +1,0 @@
-/** Topic settings that enable a feature, shared by the controller, the feature and the console. */
-@NullMarked
-package io.barnabas.metadata.topic;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,0 @@
-/** Leaders that copy their partitions from another cluster; see docs/internals/mirroring.md. */
-package io.barnabas.replication.mirror;

@@ -1,0 +1,96 @@
+package io.barnabas.remotelog;
+
+import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.environment.ReserveFile;
+import io.barnabas.environment.Volume;
+import io.barnabas.log.FileChange;
+import io.barnabas.log.LocalTier;
+import io.barnabas.log.LogIdentity;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The checkpoint file of a tiered replica. It starts with a copy of a catalog that covers
+ * everything the replica has deleted locally. Blocking.
+ *
+ * @param startOffset the log start offset, which may be ahead of the one in the bucket
+ * @param sweptNumber the number up to which expired objects have been deleted
+ * @param skippedEnd the records below this offset may never have been on this replica's disk. Only
+ *     0.6.0 relies on it, after a rollback.
+ */
+public record RemoteCheckpoint(
+    Catalog catalog, long startOffset, long sweptNumber, long skippedEnd) {
+  /** An empty checkpoint, which makes the replica read the catalog from the bucket. */
+  static final RemoteCheckpoint UNKNOWN = new RemoteCheckpoint(Catalog.EMPTY, 0, 0);
+
+  private static final Logger LOG = LoggerFactory.getLogger(RemoteCheckpoint.class);
+
+  public RemoteCheckpoint(Catalog catalog, long startOffset, long sweptNumber) {
+    this(catalog, startOffset, sweptNumber, 0);
+  }
+
+  public static Optional<RemoteCheckpoint> read(Volume volume, Path folder) throws IOException {
+    Path file = folder.resolve(LocalTier.CHECKPOINT_FILE);
+    if (!volume.exists(file)) {
+      return Optional.empty();
+    }
+    try {
+      ByteBuffer bytes = volume.readFully(file);
+      Catalog catalog = Catalog.decode(file.toString(), bytes);
+      ByteBuffer rest = Frame.read(file.toString(), bytes);
+      return Optional.of(
+          new RemoteCheckpoint(
+              catalog, rest.getLong(), rest.getLong(), rest.hasRemaining() ? rest.getLong() : 0));
+    } catch (ObjectStoreException e) {
+      LOG.warn("{}; reading the catalog from the bucket", e.getMessage());
+      return Optional.of(UNKNOWN);
+    }
+  }
+
+  /**
+   * Reads the checkpoint of a log that was just opened.
+   *
+   * @param mayHaveSkipped whether tiering was switched off, perhaps while the replica was down and
+   *     still had records to download
+   */
+  static Optional<RemoteCheckpoint> recover(
+      Volume volume, LogIdentity log, long endOffset, boolean mayHaveSkipped) throws IOException {
+    Optional<RemoteCheckpoint> found = read(volume, log.folder());
+    // A start offset beyond the end means that the log lost its files, and would delete new
+    // records.
+    boolean isLost =
+        found.isPresent()
+            ? found.get().startOffset() > endOffset
+            : mayHaveSkipped && !volume.exists(log.folder().resolve(LocalTier.COMPLETE_FLAG));
+    return isLost ? Optional.of(UNKNOWN.write(volume, log)) : found;
+  }
+
+  /**
+   * May use the disk reserve, because no local segment can be deleted until this write succeeds.
+   */
+  RemoteCheckpoint write(Volume volume, LogIdentity log) throws IOException {
+    ByteBuffer content =
+        Frame.join(
+            catalog.encode(),
+            Frame.write(
+                24,
+                out -> {
+                  out.putLong(startOffset).putLong(sweptNumber);
+                  if (skippedEnd > 0) {
+                    out.putLong(skippedEnd); // releases before 0.6.0 ignore this
+                  }
+                }));
+    new ReserveFile(log.directory())
+        .retryForLog(
+            volume,
+            FileChange.work(
+                it ->
+                    it.replace(
+                        log.folder().resolve(LocalTier.CHECKPOINT_FILE), content.duplicate())));
+    return this;
+  }
+}

@@ -1,5 +1,0 @@
-/** Credentials of this process, as settings and files have them, and logins made of them. */
-@NullMarked
-package io.barnabas.network.login;
-
-import org.jspecify.annotations.NullMarked;
