@@ -49,32 +49,6 @@ public record Coordination(
     GroupCounters groupCounters,
     Optional<HostedShares> shares) {
 
-  /**
-   * Without share groups.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Coordination(
-      HostedCoordinators<GroupCoordinator> groups,
-      HostedCoordinators<TransactionCoordinator> transactions,
-      Markers markers,
-      List<ProducerIds> producerIds,
-      TransactionParticipants participants,
-      List<OtherBrokers> others,
-      GroupCounters groupCounters) {
-    this(
-        groups,
-        transactions,
-        markers,
-        producerIds,
-        participants,
-        others,
-        groupCounters,
-        Optional.empty());
-  }
-
   /** Gives each shard its way to the share coordinators. */
   Function<Shard, ShareStateAdmin> shareStates() {
     return shard -> shares.map(it -> it.states(shard)).orElseGet(NoShareStates::new);

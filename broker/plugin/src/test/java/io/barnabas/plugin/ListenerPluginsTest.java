@@ -158,9 +158,12 @@ class ListenerPluginsTest {
   private static ClientExchange client(String mechanism, String user, String secret) {
     return switch (mechanism) {
       case "PLAIN" -> new PlainClient(user, secret);
-      case "OAUTHBEARER" -> new BearerClient(secret);
-      default ->
-          new ScramClient(ScramMechanism.forName(mechanism).orElseThrow(), user, secret, "n");
+      case "OAUTHBEARER" -> new BearerClient(secret, Map.of());
+      default -> {
+        ScramMechanism scram = ScramMechanism.forName(mechanism).orElseThrow();
+        yield new ScramClient(
+            scram, user, (salt, rounds) -> scram.salt(secret, salt, rounds), "n", false);
+      }
     };
   }
 

@@ -43,17 +43,6 @@ public record InitialVoters(String listener, List<Voter> voters) {
    */
   public record Voter(int nodeId, Uuid directoryId, InetSocketAddress address) {}
 
-  /**
-   * Writes them into a new log. Blocking.
-   *
-   * @deprecated use {@link #write(Volume, Path, List)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public void write(Volume volume, Path folder) throws IOException {
-    write(volume, folder, List.of());
-  }
-
   /** The same with the records that the first leader is to append. */
   public void write(Volume volume, Path folder, List<Message> records) throws IOException {
     write(volume, folder, Snapshots.BOOTSTRAP_SNAPSHOT_ID, records);

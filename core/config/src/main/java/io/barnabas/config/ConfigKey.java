@@ -18,31 +18,6 @@ public record ConfigKey(
     Support support,
     String documentation) {
 
-  /**
-   * A config that either works or is unsupported.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public ConfigKey(
-      String name,
-      ConfigType type,
-      @Nullable String defaultValue,
-      Allowed allowed,
-      UpdateMode updateMode,
-      boolean used,
-      String documentation) {
-    this(
-        name,
-        type,
-        defaultValue,
-        allowed,
-        updateMode,
-        new Support(used ? Support.State.WORKS : Support.State.UNSUPPORTED, ""),
-        documentation);
-  }
-
   /** Whether the value has an effect. */
   public boolean used() {
     return support.state() == Support.State.WORKS;

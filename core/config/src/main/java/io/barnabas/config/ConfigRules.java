@@ -45,16 +45,6 @@ public final class ConfigRules {
   }
 
   /**
-   * @deprecated use {@link #checkBroker(Map, Map, boolean, BrokerConfig)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static void checkBroker(
-      Map<String, String> values, boolean isForAll, BrokerConfig current) {
-    checkBroker(Map.of(), values, isForAll, current);
-  }
-
-  /**
    * Checks all that will be set at run time for one broker, or for all.
    *
    * @param before what is set already
@@ -115,15 +105,6 @@ public final class ConfigRules {
           "Cannot update these configs at default cluster level, broker id must be specified: "
               + perBroker);
     }
-  }
-
-  /**
-   * @deprecated use {@link #checkGroup(Map, Map, BrokerConfig)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static void checkGroup(Map<String, String> values, BrokerConfig broker) {
-    checkGroup(Map.of(), values, broker);
   }
 
   /**

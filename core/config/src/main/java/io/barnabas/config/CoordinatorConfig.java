@@ -125,14 +125,6 @@ public final class CoordinatorConfig {
     return values.listOf("group.consumer.assignors");
   }
 
-  public int consumerGroupSessionTimeoutMs() {
-    return values.intOf("group.consumer.session.timeout.ms");
-  }
-
-  public int consumerGroupHeartbeatIntervalMs() {
-    return values.intOf("group.consumer.heartbeat.interval.ms");
-  }
-
   /** Members of a consumer group. */
   public int consumerGroupMaxSize() {
     return values.intOf("group.consumer.max.size");
@@ -140,35 +132,6 @@ public final class CoordinatorConfig {
 
   public int consumerGroupRegexRefreshIntervalMs() {
     return values.intOf("group.consumer.regex.refresh.interval.ms");
-  }
-
-  /** The least time between two assignments of a consumer group (KIP-1263). */
-  public int consumerGroupAssignmentIntervalMs() {
-    return values.intOf("group.consumer.assignment.interval.ms");
-  }
-
-  public int consumerGroupMinSessionTimeoutMs() {
-    return values.intOf("group.consumer.min.session.timeout.ms");
-  }
-
-  public int consumerGroupMaxSessionTimeoutMs() {
-    return values.intOf("group.consumer.max.session.timeout.ms");
-  }
-
-  public int consumerGroupMinHeartbeatIntervalMs() {
-    return values.intOf("group.consumer.min.heartbeat.interval.ms");
-  }
-
-  public int consumerGroupMaxHeartbeatIntervalMs() {
-    return values.intOf("group.consumer.max.heartbeat.interval.ms");
-  }
-
-  public int consumerGroupMinAssignmentIntervalMs() {
-    return values.intOf("group.consumer.min.assignment.interval.ms");
-  }
-
-  public int consumerGroupMaxAssignmentIntervalMs() {
-    return values.intOf("group.consumer.max.assignment.interval.ms");
   }
 
   /** The protocols that groups are offered, such as classic and consumer. */

@@ -21,17 +21,7 @@ public interface Disk {
    * The lane for a key and a class of work, which the device's {@link #scheduler} admits and
    * counts.
    */
-  default Lane lane(DiskUse use, int key) {
-    return use.pool() == DiskUse.Pool.COLD ? coldLane(key) : lane(key);
-  }
-
-  /**
-   * The lane of a key for reading what was not used for long.
-   *
-   * @deprecated use {@link #lane(DiskUse, int)} with {@link DiskUse#COLD_READ}
-   */
-  @Deprecated
-  Lane coldLane(int key);
+  Lane lane(DiskUse use, int key);
 
   /** The lane for a client's read of a range. It needs no admission if the range is in memory. */
   default Lane laneToRead(FileSlice slice, int key) {

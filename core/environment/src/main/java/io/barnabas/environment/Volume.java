@@ -74,14 +74,6 @@ public interface Volume {
     return Optional.empty();
   }
 
-  /**
-   * Does nothing.
-   *
-   * @deprecated background work is admitted before it starts; see {@link Disk#lane(DiskUse, int)}
-   */
-  @Deprecated
-  default void yieldToCommits() {}
-
   /** Does work, and reports its device traffic to a meter. */
   default <T> T metered(DiskMeter meter, DiskWork<T> work) throws IOException {
     return work.run(this);

@@ -44,7 +44,6 @@ import org.jspecify.annotations.Nullable;
  * <p>When a write fails, all appends under way fail with {@link LogException.StorageFailure}, and
  * so does everything else until {@link #reopen} has brought the log back to its written offset.
  */
-@SuppressWarnings("InlineMeSuggester")
 public final class PartitionLog {
   private final LogIdentity identity;
   private final LogListener listener;
@@ -64,15 +63,6 @@ public final class PartitionLog {
     LifeOwner owner = new LifeOwner();
     LogState state = new LogState(shard, identity, config, loaded, owner::integrityOf);
     this.life = new LogLife(LogLanes.of(shard, identity), state, start, journal, owner);
-  }
-
-  /**
-   * @deprecated pass the directory's journal: without it, a crash loses what only the journal has
-   */
-  @Deprecated
-  public static CompletionStage<PartitionLog> open(
-      Shard shard, LogIdentity identity, LogConfig config, StartPoint start, LogListener listener) {
-    return open(shard, identity, config, start, listener, null);
   }
 
   /**
@@ -369,11 +359,6 @@ public final class PartitionLog {
     return life.ask(parts -> parts.reader().lookUp(lookup -> lookup::largest));
   }
 
-  /** The log start offset with its epoch. */
-  public TimestampedOffset earliestOffset() {
-    return TimestampedOffset.untimed(logStartOffset(), leaderEpochs().epochAt(logStartOffset()));
-  }
-
   /** The high watermark with the latest epoch. */
   public TimestampedOffset latestOffset() {
     return TimestampedOffset.untimed(highWatermark(), leaderEpochs().latest());
@@ -433,11 +418,6 @@ public final class PartitionLog {
 
   public boolean isUncleanable() {
     return life.isUncleanable();
-  }
-
-  @Deprecated
-  public CompletionStage<Boolean> clean(CleaningPlan plan, Lane lane, CleanerLimits limits) {
-    return clean(plan, lane, () -> limits);
   }
 
   /** Compacts as planned, under limits that may change; true if it finished. Never fails. */

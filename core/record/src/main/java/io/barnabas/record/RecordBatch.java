@@ -278,21 +278,6 @@ public final class RecordBatch {
     renewCrc();
   }
 
-  /**
-   * Gives a v2 batch the largest timestamp of its records and renews the checksum. Decodes all of
-   * them.
-   *
-   * @throws InvalidBatchException as {@link #records} does
-   */
-  public void assignMaxTimestamp(int maxExpandedBytes) {
-    long maxTimestampMs = NO_TIMESTAMP;
-    RecordCursor records = cursor(maxExpandedBytes);
-    while (records.next()) {
-      maxTimestampMs = Math.max(maxTimestampMs, records.timestampMs());
-    }
-    setMaxTimestamp(maxTimestampMs);
-  }
-
   /** Changes the header of a v2 batch and renews the checksum. */
   void setMaxTimestamp(long maxTimestampMs) {
     buffer.putLong(position + MAX_TIMESTAMP_OFFSET, maxTimestampMs);

@@ -16,18 +16,6 @@ public record RecordLimits(
     int maxExpandedBytes,
     int maxRecordBytes) {
 
-  /**
-   * Limits without one for a single record.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public RecordLimits(
-      boolean keyRequired, long minTimestampMs, long maxTimestampMs, int maxExpandedBytes) {
-    this(keyRequired, minTimestampMs, maxTimestampMs, maxExpandedBytes, Integer.MAX_VALUE);
-  }
-
   /** True for a timestamp within bounds, and for none at all, as in Kafka. */
   public boolean allowsTimestamp(long timestampMs) {
     return timestampMs == RecordBatch.NO_TIMESTAMP

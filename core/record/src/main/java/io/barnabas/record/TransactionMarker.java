@@ -12,17 +12,4 @@ public record TransactionMarker(
     short producerEpoch,
     boolean committed,
     int coordinatorEpoch,
-    boolean raisesEpoch) {
-
-  /**
-   * The end of a transaction whose records have the same epoch.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public TransactionMarker(
-      long producerId, short producerEpoch, boolean committed, int coordinatorEpoch) {
-    this(producerId, producerEpoch, committed, coordinatorEpoch, false);
-  }
-}
+    boolean raisesEpoch) {}

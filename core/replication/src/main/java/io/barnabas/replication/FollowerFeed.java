@@ -77,8 +77,7 @@ final class FollowerFeed {
       return readWritten(wanted, reading);
     }
     replica.noteSent(unsynced.endOffset());
-    return CompletableFuture.completedStage(
-        LogReads.found(replica.whole(), data, unsynced.endOffset()));
+    return CompletableFuture.completedStage(LogReads.found(replica.whole(), data));
   }
 
   CompletionStage<ReplicaRead> readWritten(FetchPartition wanted, Reading reading) {

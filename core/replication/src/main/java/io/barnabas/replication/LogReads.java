@@ -21,16 +21,15 @@ final class LogReads {
   static CompletionStage<ReplicaRead> read(
       WholeLog log, FetchPartition wanted, Reading reading, long bound) {
     return log.read(wanted.fetchOffset(), wanted.maxBytes(), reading, bound)
-        .thenApply(read -> found(log, read, bound));
+        .thenApply(read -> found(log, read));
   }
 
-  static ReplicaRead found(WholeLog log, ReadResult data, long bound) {
+  static ReplicaRead found(WholeLog log, ReadResult data) {
     return new ReplicaRead(
         data,
         log.local().highWatermark(),
         log.local().lastStableOffset(),
         log.startOffset(),
-        TicketWaits.markOf(bound),
         null,
         ReplicaRead.NONE);
   }
@@ -57,7 +56,6 @@ final class LogReads {
         log.local().highWatermark(),
         log.local().lastStableOffset(),
         log.startOffset(),
-        TicketWaits.markOf(log.local().highWatermark()),
         diverging,
         nearerReplica);
   }

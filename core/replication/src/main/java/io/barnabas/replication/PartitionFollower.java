@@ -43,7 +43,6 @@ public final class PartitionFollower implements Role {
   private final Assignment assignment;
   private final FetchKey key;
   private final LeaderEpoch leaderEpoch;
-  private final TicketWaits tickets = new TicketWaits();
   private final DataWaiters consumers = new DataWaiters();
   private final CatchUp catchUp;
   private final FollowerSeeding seeding;
@@ -111,10 +110,6 @@ public final class PartitionFollower implements Role {
 
   public FetchKey key() {
     return key;
-  }
-
-  public String topic() {
-    return log().topicPartition().topic();
   }
 
   /**
@@ -421,7 +416,6 @@ public final class PartitionFollower implements Role {
   }
 
   /** Serves consumers that can read from others than leaders (KIP-392). */
-  @Override
   public CompletionStage<ReplicaRead> read(FetchPartition wanted, Reading reading, Reader reader) {
     // Clients may take this broker for the leader, and would reset their offsets on its word.
     boolean isBeyondUnledLog =
@@ -438,12 +432,6 @@ public final class PartitionFollower implements Role {
         : leaderEpoch.refuse(wanted.currentLeaderEpoch());
   }
 
-  @Deprecated
-  @Override
-  public CompletionStage<Long> whenReadable(WaitTicket ticket, long mark, Reader reader) {
-    return tickets.add(ticket, mark, () -> log().highWatermark(), consumers, world.shard());
-  }
-
   @Override
   public Subscription.Advice subscribe(
       Subscription subscription, FetchPartition wanted, Reader reader) {
@@ -457,16 +445,9 @@ public final class PartitionFollower implements Role {
     consumers.signal();
   }
 
-  @Deprecated
-  @Override
-  public void forget(WaitTicket ticket) {
-    tickets.remove(ticket);
-  }
-
   @Override
   public void release(RuntimeException why) {
     signal();
-    tickets.fail(why);
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.barnabas.replication;
 
 import io.barnabas.environment.Clock;
-import io.barnabas.environment.Shard;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
@@ -36,7 +35,6 @@ public final class PartitionLeader implements Role {
   private final InSyncReplicas inSync;
   private final OffsetWaiters commits;
   private final OffsetWaiters deletions;
-  private final TicketWaits tickets = new TicketWaits();
   private final DataWaiters consumers = new DataWaiters();
   private final DataWaiters followers = new DataWaiters(this::onDisarmed);
   private final FollowerFeed feed;
@@ -283,7 +281,7 @@ public final class PartitionLeader implements Role {
     return commits.add(result.lastOffset() + 1, acks.timeoutMs()).thenApply(_ -> result);
   }
 
-  @Override
+  /** Reads from an offset on: consumers what is committed, followers all that is written. */
   public CompletionStage<ReplicaRead> read(FetchPartition wanted, Reading reading, Reader reader) {
     return reads.read(wanted, reading, reader);
   }
@@ -324,15 +322,6 @@ public final class PartitionLeader implements Role {
   /** Reads, or has the reader retry where the offset is in a lost segment that may come back. */
   public <T> CompletionStage<T> unlessAwaited(long offset, Supplier<CompletionStage<T>> read) {
     return reads.unlessAwaited(offset, read);
-  }
-
-  @Deprecated
-  @Override
-  public CompletionStage<Long> whenReadable(WaitTicket ticket, long mark, Reader reader) {
-    Shard shard = replica.world().shard();
-    return reader.isFollower()
-        ? tickets.add(ticket, mark, () -> log().writtenOffset(), followers, shard)
-        : tickets.add(ticket, mark, () -> log().highWatermark(), consumers, shard);
   }
 
   /** Arms a subscription for the next change of what consumers can read. */
@@ -384,16 +373,9 @@ public final class PartitionLeader implements Role {
     followers.signal();
   }
 
-  @Deprecated
-  @Override
-  public void forget(WaitTicket ticket) {
-    tickets.remove(ticket);
-  }
-
   @Override
   public void release(RuntimeException why) {
     signal();
-    tickets.fail(why);
     commits.fail(why);
     deletions.fail(why);
     proof.fail(why);

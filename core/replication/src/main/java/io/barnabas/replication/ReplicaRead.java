@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds a replica's answer to a read. Owns the data, as {@link ReadResult} says.
  *
- * @param mark stands for all that could be read then; what {@link Role#whenReadable} counts from
  * @param diverging where the reader's log parted from the leader's, if it did; there is no data
  *     then
  * @param nearerReplica the broker that the reader had better read from, {@link #NONE} if this one
@@ -18,15 +17,13 @@ public record ReplicaRead(
     long highWatermark,
     long lastStableOffset,
     long logStartOffset,
-    long mark,
     @Nullable EpochEnd diverging,
     int nearerReplica) {
   public static final int NONE = -1;
 
   /** The same with a log start offset by which no follower deletes anything. */
   ReplicaRead withoutLogStart() {
-    return new ReplicaRead(
-        data, highWatermark, lastStableOffset, 0, mark, diverging, nearerReplica);
+    return new ReplicaRead(data, highWatermark, lastStableOffset, 0, diverging, nearerReplica);
   }
 
   /** Whether it tells the reader something that does not get better by waiting. */

@@ -16,16 +16,6 @@ public record ReplicaTerms(
     boolean limitsSending,
     boolean limitsGetting,
     boolean isArriving) {
-  /**
-   * Terms without limits on copying.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public ReplicaTerms(Assignment assignment, int minInsyncReplicas, LogConfig logConfig) {
-    this(assignment, minInsyncReplicas, logConfig, false, false, false);
-  }
 
   /** The terms of a replica that is neither to lead nor to fetch. */
   public ReplicaTerms withoutLeader() {

@@ -39,11 +39,6 @@ class PartitionLeaderTest {
     return leader.read(wanted, Reading.AS_STORED, CONSUMER);
   }
 
-  @SuppressWarnings("deprecation") // released
-  private CompletableFuture<Long> wait(WaitTicket ticket, long mark) {
-    return leader.whenReadable(ticket, mark, CONSUMER).toCompletableFuture();
-  }
-
   private static void assertRefused(CompletionStage<?> stage, ErrorCode error) {
     assertThatThrownBy(() -> stage.toCompletableFuture().join())
         .isInstanceOf(CompletionException.class)
@@ -72,14 +67,6 @@ class PartitionLeaderTest {
     assertThat(marker.producerId()).isEqualTo(7);
     assertThat(EndTransactionMarker.of(marker.records(1 << 20).iterator().next()))
         .isEqualTo(new EndTransactionMarker(true, 3));
-  }
-
-  @Test
-  void the_end_of_a_transaction_has_those_look_who_wait_for_many_bytes() {
-    CompletableFuture<Long> wait = wait(new WaitTicket(), 0);
-    cluster.await(leader.appendMarker(new TransactionMarker(7, (short) 2, true, 3, false)));
-
-    assertThat(wait.join()).isGreaterThan(1 << 20);
   }
 
   @Test
@@ -133,34 +120,6 @@ class PartitionLeaderTest {
 
     assertThat(cluster.await(leader.endOfEpoch(EPOCH, -1)).endOffset()).isEqualTo(1);
     assertThat(cluster.await(leader.endOfEpoch(EPOCH + 3, -1)).endOffset()).isEqualTo(-1);
-  }
-
-  @Test
-  void a_wait_ends_with_the_next_append_and_at_once_when_there_is_more_already() {
-    long mark = cluster.await(read(from(0, -1, -1))).mark();
-    CompletableFuture<Long> wait = wait(new WaitTicket(), mark);
-    cluster.passMs(1_000);
-    assertThat(wait).isNotDone();
-
-    cluster.await(append(RequiredAcks.LEADER));
-
-    assertThat(wait).isDone();
-    assertThat(wait.join()).isGreaterThan(mark);
-    assertThat(wait(new WaitTicket(), mark)).isDone();
-  }
-
-  @Test
-  @SuppressWarnings("deprecation") // released
-  void a_wait_that_was_taken_back_never_ends_and_a_released_one_fails() {
-    WaitTicket forgotten = new WaitTicket();
-    CompletableFuture<Long> wait = wait(forgotten, 0);
-    CompletableFuture<Long> other = wait(new WaitTicket(), 0);
-
-    leader.forget(forgotten);
-    leader.release(new RefusedException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "gone"));
-
-    assertThat(wait).isNotDone();
-    assertRefused(other, ErrorCode.NOT_LEADER_OR_FOLLOWER);
   }
 
   @Test

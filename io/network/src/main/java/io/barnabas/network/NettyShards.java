@@ -23,24 +23,6 @@ public final class NettyShards implements AutoCloseable {
     this.threads = threads;
   }
 
-  /**
-   * Starts shards.
-   *
-   * @param count how many; one a core is meant
-   * @param randomness a source for the shard of this index
-   * @param disks the disk whose results come back on this shard
-   * @deprecated use {@link #start(ResourceBudget, Clock, IntFunction, Function)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static NettyShards start(
-      int count,
-      Clock clock,
-      IntFunction<? extends Randomness> randomness,
-      Function<? super NettyShard, ? extends Disk> disks) {
-    return start(ProcessResources.budget(count), clock, randomness, disks);
-  }
-
   /** Starts as many shards as a budget is for. Their threads are daemons if the caller is one. */
   public static NettyShards start(
       ResourceBudget budget,
@@ -61,23 +43,6 @@ public final class NettyShards implements AutoCloseable {
       shards.add(new NettyShard(index, loop, clock, randomness.apply(index), disks, heap, memory));
     }
     return new NettyShards(List.copyOf(shards), threads);
-  }
-
-  /**
-   * Starts the one shard of a client, whose thread does not keep the process from ending.
-   *
-   * @param name of the thread
-   */
-  public static NettyShards startForClient(
-      String name, Clock clock, Randomness randomness, Disk disk) {
-    ShardThreads threads = new ShardThreads(1, _ -> name, true);
-    ShardLoop loop = threads.loop(0);
-    HeapFrames heap = new HeapFrames(ResourceBudget.DEFAULT, clock);
-    return new NettyShards(
-        List.of(
-            new NettyShard(
-                0, loop, clock, randomness, _ -> disk, heap, new StateMemory(heap.budget))),
-        threads);
   }
 
   /** All shards, each at the place of its index. */

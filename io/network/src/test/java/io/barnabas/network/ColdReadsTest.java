@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.CommitWork;
 import io.barnabas.environment.Disk;
+import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Outbound;
@@ -225,10 +226,9 @@ class ColdReadsTest {
       throw new UnsupportedOperationException();
     }
 
-    @Deprecated
     @Override
-    public Lane coldLane(int key) {
-      return this;
+    public Lane lane(DiskUse use, int key) {
+      return use.pool() == DiskUse.Pool.COLD ? this : lane(key);
     }
 
     @Override

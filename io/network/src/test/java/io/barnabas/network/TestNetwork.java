@@ -3,6 +3,7 @@ package io.barnabas.network;
 import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.CommitWork;
 import io.barnabas.environment.Disk;
+import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Outbound;
@@ -64,18 +65,17 @@ final class TestNetwork implements AutoCloseable {
   /** Most of these tests need no disk. */
   private static final class NoDisk implements Disk {
     @Override
+    public Lane lane(DiskUse use, int key) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
     public Lane lane(int key) {
       throw new UnsupportedOperationException();
     }
 
     @Override
     public <E, R> CommitLane<E, R> commitLane(CommitWork<E, R> work) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Deprecated
-    @Override
-    public Lane coldLane(int key) {
       throw new UnsupportedOperationException();
     }
   }

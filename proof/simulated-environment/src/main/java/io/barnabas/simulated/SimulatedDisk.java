@@ -75,12 +75,6 @@ final class SimulatedDisk implements Disk {
     return process.scheduler("");
   }
 
-  @Deprecated
-  @Override
-  public Lane coldLane(int key) {
-    return lane(DiskUse.COLD_READ, key);
-  }
-
   @Override
   public <E, R> CommitLane<E, R> commitLane(CommitWork<E, R> work) {
     return new SimulatedCommitLane<>(process, work);
@@ -110,12 +104,6 @@ final class SimulatedDisk implements Disk {
     @Override
     public Lane lane(DiskUse use, int key) {
       return disk.laneIn(" " + directory, use, key);
-    }
-
-    @Deprecated
-    @Override
-    public Lane coldLane(int key) {
-      return lane(DiskUse.COLD_READ, key);
     }
 
     @Override

@@ -50,23 +50,6 @@ public final class Console implements AutoCloseable {
     others = new OtherClusters(host, config, configured);
   }
 
-  /**
-   * Begins to listen, in a broker.
-   *
-   * @throws IOException if the address can't be had
-   * @deprecated use {@link #start(ConsoleConfig, Site, Probes)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static Console start(ConsoleConfig config, ObservedBroker broker) throws IOException {
-    return start(config, Site.DIRECT, new Probes(broker, Optional::empty));
-  }
-
-  /** As {@link #start(ConsoleConfig, ObservedBroker)}, behind reverse proxies. */
-  public static Console start(ConsoleConfig config, Site site, Probes probes) throws IOException {
-    return start(config, site, probes, LoginConfig.DEFAULT);
-  }
-
   public static Console start(ConsoleConfig config, Site site, Probes probes, LoginConfig login)
       throws IOException {
     ObservedBroker broker = probes.broker();
@@ -86,19 +69,6 @@ public final class Console implements AutoCloseable {
 
   private Routes routesOf(Probes probes, Predicate<Request> isOutside) {
     return probes.routes(logins, own.orElseThrow().watch()::groups, isOutside);
-  }
-
-  /**
-   * Begins to listen, without a broker.
-   *
-   * @throws IOException if the address can't be had
-   * @deprecated use {@link #startAlone(ConsoleConfig, Site, List)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static Console startAlone(ConsoleConfig config, List<ClusterAddress> clusters)
-      throws IOException {
-    return startAlone(config, Site.DIRECT, clusters);
   }
 
   /** As {@link #startAlone(ConsoleConfig, List)}, behind reverse proxies. */

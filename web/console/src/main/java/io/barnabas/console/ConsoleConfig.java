@@ -38,32 +38,6 @@ public record ConsoleConfig(
     Map<String, ConnectAddress> connect,
     Map<String, RegistrySource> registries)
     implements Endpoint {
-  /**
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public ConsoleConfig(
-      String host,
-      int port,
-      boolean anyPort,
-      List<Path> logDirs,
-      String history,
-      Path drivers,
-      Optional<TlsContext> tls) {
-    this(
-        host,
-        port,
-        anyPort,
-        logDirs,
-        history,
-        drivers,
-        tls,
-        HistoryAddress.Login.NONE,
-        List.of(),
-        Map.of(),
-        Map.of());
-  }
 
   public ConsoleConfig withConnect(Map<String, ConnectAddress> addresses) {
     return new ConsoleConfig(

@@ -15,7 +15,6 @@ import io.barnabas.console.web.BadRequestException;
 import io.barnabas.http.HttpServer;
 import io.barnabas.http.Site;
 import io.barnabas.network.tls.TlsContext;
-import io.barnabas.observability.status.ObservedBroker;
 import io.barnabas.schema.SchemaCatalog;
 import io.barnabas.security.tls.InvalidTlsException;
 import io.barnabas.security.tls.TlsSettings;
@@ -32,25 +31,6 @@ public final class ConsoleStart {
   private static final String ALERT_CHANNELS = "console.alert.channels";
 
   private ConsoleStart() {}
-
-  /**
-   * @deprecated use {@link #beside(Probes, BrokerConfig, Optional)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static Optional<Console> beside(ObservedBroker broker, BrokerConfig config) {
-    return beside(broker, config, Optional.empty());
-  }
-
-  /**
-   * @deprecated use {@link #beside(Probes, BrokerConfig, Optional)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static Optional<Console> beside(
-      ObservedBroker broker, BrokerConfig config, Optional<? extends SchemaCatalog> own) {
-    return beside(new Probes(broker, Optional::empty), config, own);
-  }
 
   /**
    * Starts the console where the configuration wants it; empty if it wants none, or can't have it.

@@ -5,7 +5,6 @@ import static io.barnabas.environment.task.Stages.recovery;
 import io.barnabas.broker.feature.NodeFeature;
 import io.barnabas.broker.feature.NodeFeatures;
 import io.barnabas.broker.partition.Partitions;
-import io.barnabas.broker.security.Network;
 import io.barnabas.broker.storage.AbsentDirectories;
 import io.barnabas.broker.storage.DirectoryReports;
 import io.barnabas.broker.storage.GivenPartitions;
@@ -169,18 +168,6 @@ public final class ClusterMember {
   }
 
   /**
-   * For programs that were compiled against this signature.
-   *
-   * @deprecated use {@link #start(BrokerConfig, List, NodeTransports, Door)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // its annotation is not on the class path
-  public static CompletionStage<ClusterMember> start(
-      BrokerConfig config, List<? extends Shard> shards, Network network, Door door) {
-    return start(config, shards, (NodeTransports) network, door);
-  }
-
-  /**
    * Opens the log directories, loads the cluster's metadata and begins to host the partitions.
    * Fails with an exception whose message is for the operator where the directories or the metadata
    * can't be used.
@@ -321,17 +308,6 @@ public final class ClusterMember {
   private static JournalTerms journalTerms(StorageConfig storage) {
     return new JournalTerms(
         storage.journalFileBytes(), storage.journalFiles(), storage.journalBypassBytes());
-  }
-
-  /**
-   * For a broker that listens already.
-   *
-   * @deprecated use {@link #announce(List, Supplier)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public CompletionStage<Void> announce(List<Listener> advertised) {
-    return announce(advertised, () -> CompletableFuture.completedStage(null));
   }
 
   /**

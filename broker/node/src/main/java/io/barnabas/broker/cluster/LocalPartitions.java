@@ -79,23 +79,6 @@ public final class LocalPartitions {
   private final SharedCopyLimit arriving = new SharedCopyLimit();
   private final SharedCopyLimit betweenDirectories = new SharedCopyLimit();
 
-  /**
-   * None yet.
-   *
-   * @param transport to fetch from other brokers
-   * @param inSyncChanges the way to the controller for partitions that are led here
-   * @deprecated a {@link ClusterMember} hosts its partitions
-   */
-  @Deprecated
-  public LocalPartitions(
-      BrokerConfig config,
-      List<? extends Shard> shards,
-      Transport transport,
-      LogDirs logDirs,
-      InSyncChanges inSyncChanges) {
-    this(config, shards, transport, logDirs, inSyncChanges, epoch -> epoch, (_, _) -> {});
-  }
-
   LocalPartitions(
       BrokerConfig config,
       List<? extends Shard> shards,
@@ -151,17 +134,6 @@ public final class LocalPartitions {
         replication.lagTimeMaxMs(),
         replication.sendsConsumersToNearest(),
         new CopyLimits(sending, getting, arriving, betweenDirectories));
-  }
-
-  /**
-   * Begins to host what an image gives to this node.
-   *
-   * @return who is to be told of every later image, on the home shard
-   * @deprecated a {@link ClusterMember} hosts its partitions, with the node's features
-   */
-  @Deprecated
-  public ImageListener host(ClusterImage loaded) {
-    return host(loaded, new NodeFeatures());
   }
 
   ImageListener host(ClusterImage loaded, NodeFeatures features) {
@@ -320,14 +292,6 @@ public final class LocalPartitions {
 
   public PublishedImage image() {
     return image;
-  }
-
-  /**
-   * Closes all logs; completes with which directories can be believed at the next start, as all
-   * logs in them were closed in order.
-   */
-  public CompletionStage<Predicate<LogDirectory>> close() {
-    return close(checkpoints.files().directories());
   }
 
   /** Begins to close all logs, but waits only for those of some directories. May be repeated. */

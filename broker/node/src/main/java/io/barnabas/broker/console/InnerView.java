@@ -3,8 +3,6 @@ package io.barnabas.broker.console;
 import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.cluster.LastResult;
 import io.barnabas.broker.metrics.BrokerMetrics;
-import io.barnabas.broker.security.BootstrapUsers;
-import io.barnabas.broker.security.ConsoleAccounts;
 import io.barnabas.broker.storage.SlowDisks;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
@@ -63,48 +61,6 @@ public final class InnerView implements ObservedBroker, ObservedNode {
    */
   public record Reach(
       ConnectionAcceptor own, InetSocketAddress address, Supplier<ClientSecurity> others) {}
-
-  /**
-   * @param shard that works on the console's requests
-   * @deprecated use {@link #InnerView(BrokerConfig, BrokerMetrics, Supplier, Shard, Reach,
-   *     AuditLog, BootstrapUsers)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public InnerView(
-      BrokerConfig config,
-      BrokerMetrics metrics,
-      Supplier<ClusterImage> image,
-      Shard shard,
-      Reach reach,
-      AuditLog audit) {
-    this(config, metrics, image, shard, reach, audit, BootstrapUsers.NONE);
-  }
-
-  /**
-   * Its accounts leave out deleted bootstrap users.
-   *
-   * @deprecated it knows no plugins
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public InnerView(
-      BrokerConfig config,
-      BrokerMetrics metrics,
-      Supplier<ClusterImage> image,
-      Shard shard,
-      Reach reach,
-      AuditLog audit,
-      BootstrapUsers bootstrapUsers) {
-    this(
-        config,
-        metrics,
-        image,
-        shard,
-        reach,
-        audit,
-        () -> new ConsoleAccounts(config, image, bootstrapUsers));
-  }
 
   public InnerView(
       BrokerConfig config,

@@ -28,18 +28,6 @@ public final class DescribeControllerHandler implements ApiHandler<DescribeClust
   private final Supplier<ClusterImage> image;
 
   /**
-   * For a controller that advertises no address.
-   *
-   * @deprecated pass the advertised listeners
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // its annotation is not on the class path
-  public DescribeControllerHandler(
-      int nodeId, String listener, IntSupplier activeController, Supplier<ClusterImage> image) {
-    this(nodeId, listener, List.of(), activeController, image);
-  }
-
-  /**
    * @param listener the name of the one by which controllers are reached
    * @param advertised this controller's listeners
    */

@@ -79,21 +79,6 @@ public final class Fetch {
       boolean isReplaced) {}
 
   /**
-   * Answers fetch requests without naming other leaders.
-   *
-   * @deprecated the broker also gives its listeners
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static ApiHandler<FetchRequest> handler(
-      Supplier<ClusterImage> image,
-      Partitions partitions,
-      List<FetchSessions> sessionsByShard,
-      int maxBytes) {
-    return handler(image, partitions, sessionsByShard, maxBytes, _ -> "");
-  }
-
-  /**
    * Answers fetch requests.
    *
    * @param sessionsByShard the sessions of each shard, by its index

@@ -66,21 +66,6 @@ public final class HostedGroups {
   }
 
   /**
-   * As the other {@code start}, on a broker without a share coordinator.
-   *
-   * @deprecated use {@link #start(BrokerConfig, List, ClusterMember, GroupCounters, Function)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static HostedCoordinators<GroupCoordinator> start(
-      BrokerConfig config,
-      List<? extends Shard> shards,
-      ClusterMember member,
-      GroupCounters counters) {
-    return start(config, shards, member, counters, _ -> new NoShareStates());
-  }
-
-  /**
    * Begins to coordinate the groups of the partitions that the member leads and will lead.
    *
    * @param shareStates gives each shard its way to the share coordinators

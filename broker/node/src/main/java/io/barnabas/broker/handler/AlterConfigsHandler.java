@@ -31,19 +31,6 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
   private final SecurityValidator security;
   private final Supplier<ClusterImage> image;
 
-  /**
-   * @deprecated use {@link #AlterConfigsHandler(ControllerClient, SecurityValidator)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public AlterConfigsHandler(ControllerClient controller) {
-    this(controller, SecurityValidator.NONE);
-  }
-
-  public AlterConfigsHandler(ControllerClient controller, SecurityValidator security) {
-    this(controller, security, () -> ClusterImage.empty(""));
-  }
-
   public AlterConfigsHandler(
       ControllerClient controller, SecurityValidator security, Supplier<ClusterImage> image) {
     this.image = image;

@@ -36,34 +36,6 @@ public final class IncrementalAlterConfigsHandler
   private final SecurityValidator security;
   private final BrokerLoggers loggers;
 
-  /**
-   * @deprecated use {@link #IncrementalAlterConfigsHandler(ControllerClient, SecurityValidator,
-   *     int)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public IncrementalAlterConfigsHandler(ControllerClient controller) {
-    this(controller, SecurityValidator.NONE);
-  }
-
-  /**
-   * @deprecated use {@link #IncrementalAlterConfigsHandler(ControllerClient, SecurityValidator,
-   *     int)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public IncrementalAlterConfigsHandler(ControllerClient controller, SecurityValidator security) {
-    this(controller, security, -1);
-  }
-
-  /**
-   * @param nodeId of the node whose log levels it changes
-   */
-  public IncrementalAlterConfigsHandler(
-      ControllerClient controller, SecurityValidator security, int nodeId) {
-    this(controller, security, nodeId, () -> Long.MAX_VALUE);
-  }
-
   public IncrementalAlterConfigsHandler(
       ControllerClient controller,
       SecurityValidator security,

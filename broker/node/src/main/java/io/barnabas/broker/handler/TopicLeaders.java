@@ -9,7 +9,6 @@ import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -64,17 +63,5 @@ public final class TopicLeaders {
         ms,
         work,
         () -> new RefusedException(ErrorCode.REQUEST_TIMED_OUT, "no answer in " + ms + " ms"));
-  }
-
-  /**
-   * Completes with the results of all, in their order, when the last is there.
-   *
-   * @deprecated the broker uses {@link Stages#gather(List)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static <T> CompletionStage<List<T>> all(
-      List<? extends CompletionStage<? extends T>> stages) {
-    return Stages.gather(stages);
   }
 }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.metrics;
 
-import io.barnabas.environment.Shard;
 import io.barnabas.environment.real.ProcessTasks;
 import io.barnabas.environment.task.Supervisor.Trouble;
 import io.barnabas.observability.BuildInfo;
@@ -8,12 +7,9 @@ import io.barnabas.observability.logging.DroppedLines;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricWriter;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -46,24 +42,6 @@ public final class ProcessMetrics implements MetricSource {
     this.workers = workers;
     this.usedRequestBytes = usedRequestBytes;
     this.maxRequestBytes = maxRequestBytes;
-  }
-
-  /**
-   * Measures the CPU time of the threads that currently run these shards.
-   *
-   * @deprecated shards may move to other threads, whose time is not counted
-   */
-  @Deprecated
-  public ProcessMetrics(
-      List<? extends Shard> shards, LongSupplier usedRequestBytes, long maxRequestBytes) {
-    this(cpuNsOf(shards), shards.size(), usedRequestBytes, maxRequestBytes);
-  }
-
-  private static LongSupplier cpuNsOf(List<? extends Shard> shards) {
-    Set<Long> threads = ConcurrentHashMap.newKeySet();
-    shards.forEach(shard -> shard.execute(() -> threads.add(Thread.currentThread().threadId())));
-    return () ->
-        threads.stream().mapToLong(ManagementFactory.getThreadMXBean()::getThreadCpuTime).sum();
   }
 
   @Override

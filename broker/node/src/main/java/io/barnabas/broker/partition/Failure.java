@@ -63,13 +63,4 @@ public record Failure(ErrorCode error, @Nullable String message) {
       BiFunction<Short, @Nullable String, T> response) {
     return told(it -> response.apply(it.error().code(), it.message()));
   }
-
-  /**
-   * @deprecated use {@link Stages#causeOf}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static Throwable causeOf(Throwable failure) {
-    return Stages.causeOf(failure);
-  }
 }

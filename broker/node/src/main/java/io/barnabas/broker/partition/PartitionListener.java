@@ -5,7 +5,6 @@ import io.barnabas.replication.PartitionLeader;
 
 /** Hears which partitions this broker leads on a shard. All calls come on that shard. */
 public interface PartitionListener {
-  PartitionListener NONE = new PartitionListener() {};
 
   /** A partition is to be led here; its log may not be open yet. */
   default void onElected(TopicPartition partition) {}

@@ -30,12 +30,6 @@ public interface PartitionQuestion<R> {
 
   CompletionStage<R> ask(PartitionLeader leader);
 
-  /**
-   * @deprecated not called any more: {@link #putTo} sees the replica in any state
-   */
-  @Deprecated
-  default void introduceTo(io.barnabas.replication.repair.ReplicaRepair repair) {}
-
   /** Asks a replica, which may have the question wait or refuse it. */
   default CompletionStage<R> putTo(ReplicaLifecycle replica) {
     return replica.ask(this::attempt);

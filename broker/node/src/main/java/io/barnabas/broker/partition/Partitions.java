@@ -6,7 +6,6 @@ import io.barnabas.log.TopicPartition;
 import io.barnabas.log.integrity.Scrubber;
 import io.barnabas.metadata.session.LeaderAckedTopics;
 import io.barnabas.replication.PartitionLeader;
-import io.barnabas.replication.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -85,15 +84,6 @@ public final class Partitions {
   /** The shard that a partition belongs to, hosted or not. */
   public Shard shardOf(TopicPartition partition) {
     return ownerOf(partition).shard();
-  }
-
-  /**
-   * Tells the replica here something, if its log is open; behind what the caller asked it before.
-   */
-  public void tell(TopicPartition partition, Consumer<Role> message) {
-    order(
-        partition,
-        owner -> owner.hosted(partition).flatMap(HostedPartition::role).ifPresent(message));
   }
 
   /** The controller has ended a leader epoch; the metadata have yet to say so. */

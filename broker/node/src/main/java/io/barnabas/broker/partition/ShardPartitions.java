@@ -8,8 +8,6 @@ import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.log.compaction.CleanerLimits;
-import io.barnabas.log.compaction.CleanerSchedule;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.segment.TailMemory;
 import io.barnabas.log.write.ShardJournal;
@@ -107,14 +105,6 @@ public final class ShardPartitions {
     opened.forEach((path, it) -> journals.put(path, ShardJournal.of(shard, it, memory.get())));
   }
 
-  /**
-   * @deprecated a node sizes the memory for the ends of its logs itself
-   */
-  @Deprecated
-  public void useJournals(Map<Path, Journal> opened, long tailBytes) {
-    useJournals(opened, () -> new TailMemory(tailBytes));
-  }
-
   /** Partitions that come from now on can use the bucket. */
   public void use(RemoteLogs storage) {
     remote = storage;
@@ -190,11 +180,6 @@ public final class ShardPartitions {
   /** Whether a log here has yet to be compared with its replicas. */
   public boolean hasLogsInDoubt() {
     return partitions.values().stream().anyMatch(it -> it.life().isInDoubt());
-  }
-
-  /** Compacts the logs here that are to be compacted, from now on. */
-  public void compact(CleanerLimits limits, int laneKey) {
-    new CleanerSchedule(shard, shard.disk().lane(laneKey), limits, this::compactedLogs).start();
   }
 
   /** A log whose disk fails is told of elsewhere, and tried again the next time. */

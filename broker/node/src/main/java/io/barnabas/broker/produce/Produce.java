@@ -96,18 +96,6 @@ public final class Produce {
   private record ShardQueues(
       RecompressionQueue recompression, VerificationQueues verification, RuleQueues rules) {}
 
-  /**
-   * Answers produce requests without naming other leaders.
-   *
-   * @deprecated the broker also gives its listeners
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static ApiHandler<ProduceRequest> handler(
-      Supplier<ClusterImage> image, Partitions partitions, Enrollment enrollment) {
-    return handler(image, partitions, enrollment, _ -> "", Integer.MAX_VALUE);
-  }
-
   /** Answers produce requests. */
   public static ApiHandler<ProduceRequest> handler(
       Supplier<ClusterImage> image,

@@ -43,17 +43,6 @@ public final class ConsoleAccounts implements Accounts {
   private BrokerConfig effective;
   private boolean authenticates;
 
-  /**
-   * Those who can log in at any of the listeners.
-   *
-   * @deprecated use {@link #ConsoleAccounts(BrokerConfig, Supplier, BootstrapUsers)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public ConsoleAccounts(BrokerConfig config, Supplier<ClusterImage> image) {
-    this(config, image, BootstrapUsers.NONE);
-  }
-
   /** The same without bootstrap users that were deleted. */
   public ConsoleAccounts(
       BrokerConfig config, Supplier<ClusterImage> image, BootstrapUsers bootstrap) {

@@ -62,17 +62,6 @@ public final class ShareFetchExecution {
   private boolean isStopped;
 
   /**
-   * Creates a fetch that shares no state with earlier fetches.
-   *
-   * @deprecated the broker passes the {@link Call} instead, so that a connection keeps its waits
-   *     between fetches
-   */
-  @Deprecated
-  public ShareFetchExecution(SharePartitions partitions, Shard shard, Demand demand) {
-    this(partitions, shard, new ShareWaits(partitions, shard).close(), demand);
-  }
-
-  /**
    * Creates a fetch without starting it.
    *
    * @param demand the limits for all partitions together

@@ -81,23 +81,6 @@ public final class DirectoryReports {
   private record Replica(
       Uuid directory, Uuid topicId, int partition, @Nullable Remainder ifSpare) {}
 
-  /**
-   * Reports directories only, and no faults of single replicas.
-   *
-   * @deprecated use {@link #DirectoryReports(Shard, BrokerConfig, ControllerLink, LogDirs,
-   *     LogDirWatch, ReplicaFaults)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public DirectoryReports(
-      Shard home,
-      BrokerConfig config,
-      ControllerLink controller,
-      LogDirs logDirs,
-      LogDirWatch watch) {
-    this(home, config, controller, logDirs, watch, new ReplicaFaults());
-  }
-
   public DirectoryReports(
       Shard home,
       BrokerConfig config,

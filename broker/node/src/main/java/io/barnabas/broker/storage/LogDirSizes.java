@@ -36,16 +36,6 @@ public final class LogDirSizes implements LogDirReport {
   private final Supplier<Collection<DirectoryState>> directories;
   private final Predicate<Path> cordoned;
 
-  /**
-   * @param directories which there are, and whether they can be used; asked on any thread
-   * @deprecated use {@link #LogDirSizes(Partitions, Supplier, Predicate)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public LogDirSizes(Partitions partitions, Supplier<Collection<DirectoryState>> directories) {
-    this(partitions, directories, _ -> false);
-  }
-
   /** Both functions are asked on any thread. */
   public LogDirSizes(
       Partitions partitions,

@@ -2,10 +2,7 @@ package io.barnabas.broker.transaction;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.RefusedException;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -14,11 +11,6 @@ import java.util.function.Function;
  * only those that it knows of are told of the transaction's end (KIP-890). Any shard may ask.
  */
 public interface Enrollment {
-  /** For a broker without coordinators of transactions. */
-  Enrollment NONE =
-      (_, _, _, _) ->
-          CompletableFuture.failedStage(
-              new RefusedException(ErrorCode.INVALID_TXN_STATE, "transactions are not served"));
 
   /** What a client leaves to the broker, by the version of its request. */
   enum Terms {

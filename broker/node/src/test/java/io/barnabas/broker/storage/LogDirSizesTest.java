@@ -41,7 +41,9 @@ class LogDirSizesTest {
           process.shards().stream().map(LoneBroker::on).map(ShardPartitions::new).toList());
   private final LogDirSizes sizes =
       new LogDirSizes(
-          partitions, () -> List.of(DirectoryState.unknown(ONE), DirectoryState.unknown(TWO)));
+          partitions,
+          () -> List.of(DirectoryState.unknown(ONE), DirectoryState.unknown(TWO)),
+          _ -> false);
 
   private <T> T await(Supplier<CompletionStage<T>> task) {
     CompletableFuture<T> result = new CompletableFuture<>();

@@ -23,33 +23,6 @@ public record BrokerFigures(
     List<GroupCount> groups,
     GroupActivity groupActivity,
     NodeMetrics node) {
-  /**
-   * Without further metrics.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public BrokerFigures(
-      int nodeId,
-      ClusterFigures cluster,
-      Map<String, RequestFigures> requests,
-      Map<String, Traffic> topics,
-      Traffic allTopics,
-      List<PartitionFigures> partitions,
-      List<GroupCount> groups,
-      GroupActivity groupActivity) {
-    this(
-        nodeId,
-        cluster,
-        requests,
-        topics,
-        allTopics,
-        partitions,
-        groups,
-        groupActivity,
-        NodeMetrics.NONE);
-  }
 
   /**
    * How many groups of the classic protocol there are.

@@ -16,20 +16,4 @@ public record GroupActivity(
     long failedLoads,
     long longestLoadNs,
     long shareRebalances,
-    long streamsRebalances) {
-  /**
-   * Without share and streams groups.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public GroupActivity(
-      long offsetCommits,
-      long classicRebalances,
-      long consumerRebalances,
-      long failedLoads,
-      long longestLoadNs) {
-    this(offsetCommits, classicRebalances, consumerRebalances, failedLoads, longestLoadNs, 0, 0);
-  }
-}
+    long streamsRebalances) {}

@@ -16,31 +16,6 @@ public record PartitionFigures(
     int replicas,
     int inSync,
     ReplicaMetrics replica) {
-  /**
-   * Of a leader with one segment, no open transaction and default configs.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public PartitionFigures(
-      String topic,
-      int partition,
-      long startOffset,
-      long endOffset,
-      long sizeBytes,
-      int replicas,
-      int inSync) {
-    this(
-        topic,
-        partition,
-        startOffset,
-        endOffset,
-        sizeBytes,
-        replicas,
-        inSync,
-        ReplicaMetrics.PLAIN_LEADER);
-  }
 
   /** As in Kafka, only the leader reports this and the two that follow. */
   public boolean isUnderReplicated() {

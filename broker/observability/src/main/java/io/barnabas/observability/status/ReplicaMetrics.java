@@ -8,6 +8,4 @@ package io.barnabas.observability.status;
  * @param retentionBytes negative for no limit
  */
 public record ReplicaMetrics(
-    boolean isLeader, int minInSync, long lastStableOffsetLag, int segments, long retentionBytes) {
-  static final ReplicaMetrics PLAIN_LEADER = new ReplicaMetrics(true, 1, 0, 1, -1);
-}
+    boolean isLeader, int minInSync, long lastStableOffsetLag, int segments, long retentionBytes) {}

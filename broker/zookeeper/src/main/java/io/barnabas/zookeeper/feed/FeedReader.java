@@ -90,18 +90,6 @@ public final class FeedReader {
     this.sink = sink;
   }
 
-  /**
-   * Reads from whichever node the leader's address leads to.
-   *
-   * @deprecated name the cluster
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static FeedReader start(
-      Shard shard, Transport transport, int nodeId, Leader leader, Sink sink) {
-    return start(shard, transport, null, nodeId, leader, sink);
-  }
-
   /** Reads until it is closed, and only from a node of this cluster. */
   public static FeedReader start(
       Shard shard,

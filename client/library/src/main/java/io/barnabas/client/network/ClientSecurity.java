@@ -2,7 +2,6 @@ package io.barnabas.client.network;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Transport;
-import io.barnabas.network.NettyTransport;
 import io.barnabas.protocol.login.ClientLogins;
 import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.LoginTransport;
@@ -99,17 +98,6 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogins> c
       }
     }
     return ClientCredentials.of(mechanism, entry, values);
-  }
-
-  /**
-   * For programs that were compiled against this signature.
-   *
-   * @deprecated use {@link #over(TlsCapableTransport, String)}
-   */
-  @Deprecated
-  public Transport over(NettyTransport plain, String clientId) {
-    TlsCapableTransport capable = plain;
-    return over(capable, clientId);
   }
 
   /** A transport that does all this on the connections it opens. */

@@ -49,23 +49,6 @@ public final class GroupCoordinator implements StateMachine {
   private final ConsumerGroups consumer;
   private final List<GroupProtocol> protocols;
 
-  /**
-   * An empty coordinator.
-   *
-   * @param topics gives the newest catalog
-   * @deprecated use {@link #GroupCoordinator(CoordinatorContext, Supplier, GroupConfig,
-   *     GroupMetrics, Function)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public GroupCoordinator(
-      CoordinatorContext context,
-      Supplier<TopicCatalog> topics,
-      GroupConfig config,
-      GroupMetrics metrics) {
-    this(context, topics, config, metrics, _ -> List.of());
-  }
-
   /** An empty coordinator that serves further types of groups. */
   public GroupCoordinator(
       CoordinatorContext context,

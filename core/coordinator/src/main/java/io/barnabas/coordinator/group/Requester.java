@@ -17,17 +17,6 @@ public record Requester(
   /** At three bytes each, they leave room in a string of the protocol. */
   private static final int MAX_NAME_CHARS = 10_000;
 
-  /**
-   * One who may know of all topics.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Requester(String clientId, String clientHost, short apiVersion) {
-    this(clientId, clientHost, apiVersion, null);
-  }
-
   /** An id for a member that has none. Like Kafka's it begins with a name, if that fits. */
   public String newMemberId(@Nullable String instanceId, UUID unique) {
     String name = instanceId == null ? clientId : instanceId;

@@ -66,22 +66,6 @@ public final class CoordinatorRuntime<S extends StateMachine> {
   /** Not led by this broker, or not yet. */
   private record Closed<S extends StateMachine>() implements State<S> {}
 
-  /**
-   * @param factory makes the machine, in its first state, that the log is replayed into
-   * @deprecated use {@link #CoordinatorRuntime(Shard, CoordinatorLog, RecordTypes, Function,
-   *     CoordinatorMetrics, StateBudget)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public CoordinatorRuntime(
-      Shard shard,
-      CoordinatorLog coordinatorLog,
-      RecordTypes types,
-      Function<CoordinatorContext, S> factory,
-      CoordinatorMetrics metrics) {
-    this(shard, coordinatorLog, types, factory, metrics, StateBudget.unlimited());
-  }
-
   /** A runtime whose machine draws on a budget while it is loaded. */
   public CoordinatorRuntime(
       Shard shard,

@@ -248,12 +248,6 @@ public final class DiskThreads implements AutoCloseable {
       return owner.scheduler.lane(shard, use, thread);
     }
 
-    @Deprecated
-    @Override
-    public Lane coldLane(int key) {
-      return lane(DiskUse.COLD_READ, key);
-    }
-
     private static Lane of(List<ShardLane> lanes, int key) {
       return lanes.get(indexOf(key, lanes.size()));
     }

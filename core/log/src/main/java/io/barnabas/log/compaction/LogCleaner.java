@@ -45,14 +45,6 @@ public final class LogCleaner {
   private final @Nullable Source source;
   private @Nullable SummarySearch summaries;
 
-  /**
-   * @param recoveryPoint up to where the log is durable
-   */
-  public LogCleaner(
-      LogState state, SegmentSwap swap, CleanerProgress progress, LongSupplier recoveryPoint) {
-    this(state, swap, progress, recoveryPoint, null);
-  }
-
   /** Given a source, it cleans schedule partitions too: by their summaries, and not by key. */
   public LogCleaner(
       LogState state,
@@ -103,17 +95,6 @@ public final class LogCleaner {
           new SummarySearch(state, Objects.requireNonNull(source), progress.cleanedOffset());
     }
     return summaries;
-  }
-
-  /**
-   * Cleans as planned; completes with whether it came to its end, and never fails.
-   *
-   * @deprecated use {@link #clean(CleaningPlan, Lane, Supplier)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public CompletionStage<Boolean> clean(CleaningPlan plan, Lane lane, CleanerLimits limits) {
-    return clean(plan, lane, () -> limits);
   }
 
   /** The same, under limits that may change meanwhile. */

@@ -165,22 +165,6 @@ public final class LogDirectory {
   }
 
   /**
-   * Writes a checkpoint file anew, durably.
-   *
-   * @param offsets must not change meanwhile: they may be many, and are encoded off the shard
-   * @deprecated the product uses {@link #update}
-   */
-  @Deprecated
-  public CompletionStage<Void> write(CheckpointFile file, Map<TopicPartition, Long> offsets) {
-    return rewrite(
-        file,
-        (_, all) -> {
-          all.clear();
-          all.putAll(offsets);
-        });
-  }
-
-  /**
    * Changes entries of a checkpoint file, durably. The shard does no work for the other entries.
    *
    * @param changes not to be used afterwards; a negative offset removes its entry
@@ -219,16 +203,6 @@ public final class LogDirectory {
   public CompletionStage<Void> delete(PartitionFolder folder) {
     Path doomed = path.resolve(folder.name());
     return submit(volume -> volume.deleteRecursively(doomed));
-  }
-
-  /** Bytes that may still be written here. */
-  public CompletionStage<Long> usableBytes() {
-    return lane.submit(volume -> volume.usableBytes(path));
-  }
-
-  /** Size of the file system that this is on, in bytes. */
-  public CompletionStage<Long> totalBytes() {
-    return lane.submit(volume -> volume.totalBytes(path));
   }
 
   /** Takes the partitions' folders for the inventory of {@link #markCleanShutdown}. */

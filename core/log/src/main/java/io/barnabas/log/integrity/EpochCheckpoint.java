@@ -65,15 +65,6 @@ public record EpochCheckpoint(Volume volume, Path folder) {
   }
 
   /**
-   * @deprecated use {@link #complete}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public LeaderEpochs rebuild(List<Segment> segments) throws IOException {
-    return complete(List.of(), segments, 0);
-  }
-
-  /**
    * Prepends the epochs of earlier batches to the known epochs. The checkpoint is trimmed before
    * segments are deleted, so a crash can leave records that it does not cover.
    */
@@ -106,16 +97,6 @@ public record EpochCheckpoint(Volume volume, Path folder) {
         epochs.assign(Math.min(batch.partitionLeaderEpoch(), limit.epoch()), batch.baseOffset());
       }
     }
-  }
-
-  /**
-   * @deprecated use {@link #mismatch}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Optional<String> contradiction(
-      LeaderEpochs epochs, List<Segment> segments, long logEndOffset) throws IOException {
-    return mismatch(epochs, segments, logEndOffset).map(Corruption::text);
   }
 
   /**

@@ -34,15 +34,6 @@ public final class LogScrub {
   private boolean isDone;
   private boolean isCutOff;
 
-  /**
-   * @deprecated rebuilds no index; use {@link #LogScrub(LogState, LongSupplier, WriteQueue)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public LogScrub(LogState state, LongSupplier cleanedOffset) {
-    this(state, cleanedOffset, null);
-  }
-
   public LogScrub(LogState state, LongSupplier cleanedOffset, @Nullable WriteQueue queue) {
     this.queue = queue;
     this.state = state;

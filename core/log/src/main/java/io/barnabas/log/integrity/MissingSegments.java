@@ -37,15 +37,6 @@ public final class MissingSegments {
 
   private MissingSegments() {}
 
-  /**
-   * @deprecated use {@link #locate}
-   */
-  @Deprecated
-  public static Optional<String> find(
-      Volume volume, Path folder, StartPoint start, LeaderEpochs epochs) throws IOException {
-    return find(volume, folder, volume.list(folder), start, epochs);
-  }
-
   private static Optional<String> find(
       Volume volume, Path folder, List<Volume.Entry> entries, StartPoint start, LeaderEpochs epochs)
       throws IOException {
@@ -144,14 +135,6 @@ public final class MissingSegments {
     return indexes.tailSet(startOffset).stream()
         .filter(base -> !logs.contains(base) && logs.higher(base) != null)
         .findFirst();
-  }
-
-  /**
-   * @deprecated check the type of the {@link Corruption} instead
-   */
-  @Deprecated
-  public static boolean isFinding(String finding) {
-    return finding.endsWith(FINDING_END);
   }
 
   /** The base offsets of the files with the given suffix. */

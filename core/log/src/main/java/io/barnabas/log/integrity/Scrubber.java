@@ -56,16 +56,6 @@ public final class Scrubber {
   public record ShardLogs(Shard shard, Supplier<List<PartitionLog>> logs) {}
 
   /**
-   * @deprecated a broker has one scrubber for all its shards
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Scrubber(
-      Shard shard, long bytesPerSecond, long maxRestMs, Supplier<List<PartitionLog>> logs) {
-    this(shard, new Tasks(shard), bytesPerSecond, maxRestMs, List.of(new ShardLogs(shard, logs)));
-  }
-
-  /**
    * Creates a scrubber that is confined to the home shard.
    *
    * @param bytesPerSecond must be positive

@@ -3,7 +3,6 @@ package io.barnabas.log.journal;
 import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.Disk;
 import io.barnabas.environment.DiskScheduler;
-import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.DataLoss;
@@ -57,27 +56,14 @@ public final class Journal {
   }
 
   /**
-   * Opens the journal in a folder, of whose last shutdown only the journal's checkpoint tells.
-   *
-   * @deprecated use {@link #open(Shard, LogDirectory, JournalTerms)}
-   */
-  @Deprecated
-  public static CompletionStage<Journal> open(Shard shard, Path folder, JournalTerms terms) {
-    return open(shard, folder, terms, new JournalCheckpoint(folder)::exists, false);
-  }
-
-  /**
    * Opens the journal of a log directory, and reads what an unclean shutdown has left. Fails with
    * {@link java.io.IOException}.
    */
   public static CompletionStage<Journal> open(
       Shard shard, LogDirectory directory, JournalTerms terms) {
     boolean isNeeded = !directory.wasCleanShutdown() && !directory.partitionFolders().isEmpty();
-    return open(shard, directory.path(), terms, _ -> isNeeded, directory.wasCleanShutdown());
-  }
-
-  private static CompletionStage<Journal> open(
-      Shard shard, Path folder, JournalTerms terms, DiskWork<Boolean> isNeeded, boolean isStale) {
+    boolean isStale = directory.wasCleanShutdown();
+    Path folder = directory.path();
     record Opened(JournalTerms terms, int maxFiles, JournalRecovery found) {}
     return shard
         .disk()
@@ -90,7 +76,7 @@ public final class Journal {
               return new Opened(
                   fitted,
                   fitted.maxFiles(diskBytes),
-                  JournalRecovery.run(volume, folder, fitted, isNeeded.run(volume), isStale));
+                  JournalRecovery.run(volume, folder, fitted, isNeeded, isStale));
             })
         .thenApply(
             it ->

@@ -28,22 +28,6 @@ public record RecoveredLog(
   public static final RecoveredLog NOTHING =
       new RecoveredLog(List.of(), false, 0, false, "", true, 0);
 
-  /**
-   * From a journal of format 2.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public RecoveredLog(
-      List<RecoveredAppend> appends,
-      boolean isCut,
-      long recoveryPoint,
-      boolean isDamaged,
-      String explanation) {
-    this(appends, isCut, recoveryPoint, isDamaged, explanation, false, 0);
-  }
-
   /** The offset of the sync mark that the appends begin with; else 0. */
   public static long syncedOffset(List<RecoveredAppend> appends) {
     return !appends.isEmpty() && appends.getFirst().span().isSyncMark()

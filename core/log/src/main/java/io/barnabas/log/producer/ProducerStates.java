@@ -65,11 +65,6 @@ public final class ProducerStates {
     return byId.stream().map(ProducerState::describe).toList();
   }
 
-  /** The producers ordered by id, so that the same states make the same bytes. */
-  public List<ProducerState> inOrder() {
-    return byId.stream().toList();
-  }
-
   /** One producer, if it is remembered. */
   public Optional<ActiveProducer> activeProducer(long producerId) {
     return Optional.ofNullable(byId.get(producerId)).map(ProducerState::describe);

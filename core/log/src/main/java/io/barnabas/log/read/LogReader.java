@@ -47,17 +47,6 @@ public final class LogReader {
   private boolean isRebuilding;
 
   /**
-   * A reader that takes every gap in the offsets for one of compaction.
-   *
-   * @deprecated use {@link #LogReader(LogState, Lane, Supplier, LongSupplier)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public LogReader(LogState state, Lane lane, Supplier<CompletionStage<Void>> settle) {
-    this(state, lane, settle, () -> Long.MAX_VALUE);
-  }
-
-  /**
    * @param settle brings all that is written into the segments' files
    */
   public LogReader(

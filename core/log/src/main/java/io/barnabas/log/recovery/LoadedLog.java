@@ -24,30 +24,4 @@ public record LoadedLog(
     long logEndOffset,
     LeaderEpochs epochs,
     ProducerStates producers,
-    Optional<String> corruption) {
-  /**
-   * A log with intact files.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public LoadedLog(
-      List<Segment> segments,
-      SegmentIndex activeIndex,
-      long firstTimestampMs,
-      long logStartOffset,
-      long logEndOffset,
-      LeaderEpochs epochs,
-      ProducerStates producers) {
-    this(
-        segments,
-        activeIndex,
-        firstTimestampMs,
-        logStartOffset,
-        logEndOffset,
-        epochs,
-        producers,
-        Optional.empty());
-  }
-}
+    Optional<String> corruption) {}

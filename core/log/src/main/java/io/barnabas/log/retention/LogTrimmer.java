@@ -33,16 +33,6 @@ public final class LogTrimmer {
   private int removals;
   private CompletionStage<Void> lastTrim = Stages.done();
 
-  /**
-   * @deprecated use the constructor that takes the recovery point
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public LogTrimmer(
-      LogState state, WriteQueue queue, LogAppender appender, DelayedDeletion deletion) {
-    this(state, queue, appender, deletion, () -> 0);
-  }
-
   public LogTrimmer(
       LogState state,
       WriteQueue queue,

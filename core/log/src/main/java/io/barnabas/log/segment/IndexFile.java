@@ -60,14 +60,6 @@ public final class IndexFile implements Closeable {
     return floor < 0 ? 0 : entry(floor).getInt(Integer.BYTES);
   }
 
-  /** The offset of the last entry whose timestamp is not above the one given. */
-  public static long floorOffset(
-      Volume volume, SegmentPaths paths, int maxEntries, long timestampMs) throws IOException {
-    return floorEntry(volume, paths, maxEntries, timestampMs)
-        .map(TimestampedOffset::offset)
-        .orElse(paths.baseOffset());
-  }
-
   /** That entry, if there is one. */
   public static Optional<TimestampedOffset> floorEntry(
       Volume volume, SegmentPaths paths, int maxEntries, long timestampMs) throws IOException {

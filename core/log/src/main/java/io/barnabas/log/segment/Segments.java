@@ -149,15 +149,6 @@ public final class Segments {
     return replacement;
   }
 
-  /**
-   * @deprecated use {@link #replace(List, List)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public void replace(List<Segment> old, Segment replacing) {
-    replace(old, List.of(replacing));
-  }
-
   /** Puts segments in the place of neighbours. Both lists start at the same base offset. */
   public void replace(List<Segment> old, List<Segment> replacing) {
     int first = floorIndex(replacing.getFirst().baseOffset());

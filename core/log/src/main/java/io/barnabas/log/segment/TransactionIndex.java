@@ -31,12 +31,6 @@ public final class TransactionIndex {
   private int entriesInBlocks;
   private int entriesSpilled;
 
-  /** Takes in what the file holds next; nothing must have been added yet. */
-  public void restore(List<AbortedTransaction> inFile) {
-    entries.addAll(inFile);
-    takeTail();
-  }
-
   /** Takes the place of an index that recovery has loaded; there must be nothing yet. */
   public void takeOver(TransactionIndex loaded) {
     entries.addAll(loaded.entries);

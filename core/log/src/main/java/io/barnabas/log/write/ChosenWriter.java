@@ -13,17 +13,6 @@ public final class ChosenWriter implements LogWriter {
 
   private LogWriter last;
 
-  /**
-   * A writer that never bypasses the journal.
-   *
-   * @deprecated use {@link #ChosenWriter(LogState, PagecacheWriter, JournalWriter, BypassWriter)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public ChosenWriter(LogState state, PagecacheWriter pagecache, JournalWriter journal) {
-    this(state, pagecache, journal, null);
-  }
-
   public ChosenWriter(
       LogState state,
       PagecacheWriter pagecache,

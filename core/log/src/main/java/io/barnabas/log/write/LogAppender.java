@@ -46,15 +46,6 @@ public final class LogAppender {
   private @Nullable FirstSequenceCheck firstBatches;
 
   /**
-   * @deprecated use {@link #LogAppender(LogState, WriteQueue, Lane, Lane, Runnable)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public LogAppender(LogState state, WriteQueue queue, Lane lane, Runnable onSealed) {
-    this(state, queue, lane, lane, onSealed);
-  }
-
-  /**
    * The appender of a log.
    *
    * @param lane on which all changes to the log's files are made

@@ -33,17 +33,6 @@ public final class RecoveryAid {
   }
 
   /**
-   * The change that is due while flushes keep up.
-   *
-   * @deprecated use {@link #next(boolean)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Optional<Supplier<FileChange>> next() {
-    return next(false);
-  }
-
-  /**
    * The change to the log's files that is due, to be made in turn; empty if none is.
    *
    * @param isLimited whether flushes lag, so that their requests count

@@ -28,17 +28,6 @@ public final class TailWriter {
   private @Nullable CompletionStage<Void> running;
 
   /**
-   * A writer that leaves the write-back to the system.
-   *
-   * @deprecated use {@link #TailWriter(TailMemory, Lane, Flusher, Consumer)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public TailWriter(TailMemory memory, Lane lane, Consumer<Throwable> onFailure) {
-    this(memory, lane, null, onFailure);
-  }
-
-  /**
    * @param onFailure told when the file could not be written
    */
   public TailWriter(

@@ -109,17 +109,6 @@ class JournalTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
-  void aJournalOpenedByItsFolderNoticesAMissingFileToo() throws IOException {
-    await(append(KEY, 0, "a"));
-    process.kill();
-    volume.delete(DATA.resolve("1.journal"));
-    process = world.start(volume, 1);
-
-    assertThat(await(Journal.open(shard(), DATA, TERMS)).loss().isLikely()).isTrue();
-  }
-
-  @Test
   void whatWaitsIsCommittedTogether() throws IOException {
     List<CompletionStage<Long>> stages = new ArrayList<>();
     for (int i = 0; i < 100; i++) {

@@ -64,16 +64,6 @@ public final class PartitionLimit {
     return config.backup().isEnabled() ? BACKED_UP_REPLICA_BYTES : REPLICA_BYTES;
   }
 
-  /**
-   * Returns how many replicas fit in a budget, assuming no other state.
-   *
-   * @deprecated This overload ignores backup, which needs more heap per replica.
-   */
-  @Deprecated
-  public static long heldBy(ResourceBudget budget) {
-    return heldBy(new StateMemory(budget), REPLICA_BYTES);
-  }
-
   /** Returns how many replicas fit in a broker's budget, assuming no other state. */
   public static long heldBy(ResourceBudget budget, BrokerConfig config) {
     return heldBy(new StateMemory(budget), replicaBytes(config));

@@ -60,11 +60,6 @@ public enum KnownFeature {
     return featureName;
   }
 
-  /** Whether a new cluster has it, as it has all. */
-  public boolean isFinalized() {
-    return true;
-  }
-
   /** The lowest level served: 0 is to be without the feature, which only the metadata can't be. */
   public short lowestLevel() {
     return this == METADATA_VERSION ? MetadataVersion.OLDEST.level() : 0;

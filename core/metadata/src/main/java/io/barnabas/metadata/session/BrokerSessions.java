@@ -74,16 +74,6 @@ public final class BrokerSessions {
   private long followedNs;
 
   /**
-   * @param timeoutMs the silence after which a broker is fenced ({@code broker.session.timeout.ms})
-   * @deprecated use {@link #BrokerSessions(Shard, Controller, long, BrokerProbe, boolean)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public BrokerSessions(Shard shard, Controller controller, long timeoutMs, BrokerProbe probe) {
-    this(shard, controller, timeoutMs, probe, false);
-  }
-
-  /**
    * @param shortensSessions see {@link FailureDetection#shortensSessions}
    */
   public BrokerSessions(

@@ -64,11 +64,6 @@ public final class LeaderBalance {
     this.bornePercentage = config.leaderImbalancePercentage();
   }
 
-  /** Begins, if the configuration wants it; the first look is after one interval. */
-  public static LeaderBalance start(Shard shard, Controller controller, ClusterConfig config) {
-    return start(shard, controller, config, (_, _) -> false);
-  }
-
   /**
    * As above, but spares brokers that are in trouble.
    *

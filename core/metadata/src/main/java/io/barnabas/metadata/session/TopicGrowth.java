@@ -44,16 +44,6 @@ public final class TopicGrowth implements ImageListener {
   private final Map<String, Set<Integer>> declined = new HashMap<>();
 
   /**
-   * @param replicasByTopic how many are wanted of each partition of a topic
-   * @deprecated use {@link #TopicGrowth(Controller, Map, Map)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public TopicGrowth(Controller controller, Map<String, Integer> replicasByTopic) {
-    this(controller, replicasByTopic, Map.of());
-  }
-
-  /**
    * @param minIsrByTopic the {@code min.insync.replicas} of topics that were created with less for
    *     lack of brokers
    */

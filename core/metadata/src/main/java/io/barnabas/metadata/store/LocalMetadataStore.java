@@ -52,15 +52,6 @@ public final class LocalMetadataStore implements MetadataStore {
     this.reserve = new ReserveFile(logDir);
   }
 
-  /**
-   * @deprecated use the constructor: every store keeps a {@link LogEndCheckpoint}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static LocalMetadataStore checkpointed(Shard shard, Path logDir, int nodeId) {
-    return new LocalMetadataStore(shard, logDir, nodeId);
-  }
-
   @Override
   public CompletionStage<Void> open(Listener newListener) {
     this.listener = newListener;

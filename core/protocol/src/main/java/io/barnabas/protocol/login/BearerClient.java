@@ -10,15 +10,6 @@ public final class BearerClient implements ClientExchange {
   private final Map<String, String> extensions;
   private boolean complete;
 
-  /**
-   * @deprecated use {@link #BearerClient(String, Map)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public BearerClient(String token) {
-    this(token, Map.of());
-  }
-
   /** With SASL extensions (KIP-342). */
   public BearerClient(String token, Map<String, String> extensions) {
     this.token = token;

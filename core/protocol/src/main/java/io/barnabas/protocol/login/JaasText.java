@@ -37,14 +37,6 @@ public final class JaasText {
    * @param className as it was written
    */
   public record Entry(String module, Map<String, String> options, String className) {
-    /**
-     * @deprecated use the canonical constructor
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Entry(String module, Map<String, String> options) {
-      this(module, options, module);
-    }
 
     /** Not the options, for they have passwords. */
     @Override
@@ -64,18 +56,6 @@ public final class JaasText {
     } catch (IllegalArgumentException refusedByKafka) {
       return onlyEntry(JaasTokens.lenient(text));
     }
-  }
-
-  /**
-   * Reads a file's contexts by their names, and leaves {@code ${property}} as it is.
-   *
-   * @throws IllegalArgumentException if it has another form; the message has nothing of the text
-   * @deprecated use {@link #parseFile(String, Function)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static Map<String, List<Entry>> parseFile(String text) {
-    return parseFile(text, name -> "${" + name + "}");
   }
 
   /**

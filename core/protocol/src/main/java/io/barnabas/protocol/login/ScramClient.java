@@ -16,21 +16,6 @@ public final class ScramClient implements ClientExchange {
   private byte @Nullable [] serverSignature;
   private boolean complete;
 
-  /**
-   * @param nonce never used before, and not to be guessed
-   * @deprecated use {@link #ScramClient(ScramMechanism, String, Salting, String, boolean)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public ScramClient(ScramMechanism mechanism, String user, String password, String nonce) {
-    this(
-        mechanism,
-        user,
-        (salt, iterations) -> mechanism.salt(password, salt, iterations),
-        nonce,
-        false);
-  }
-
   /** Gives the salted password, perhaps from memory. */
   @FunctionalInterface
   public interface Salting {

@@ -28,10 +28,6 @@ public final class ScramCredential {
     this.iterations = iterations;
   }
 
-  public ScramMechanism mechanism() {
-    return mechanism;
-  }
-
   public byte[] salt() {
     return salt;
   }

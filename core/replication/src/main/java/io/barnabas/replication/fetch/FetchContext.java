@@ -33,20 +33,6 @@ public final class FetchContext {
     return partitionCount() == 0 ? 0 : session.id;
   }
 
-  /**
-   * All partitions, in the order in which they are to be served.
-   *
-   * @deprecated the broker reads only those that have news
-   */
-  @Deprecated
-  public List<FetchPartition> partitions() {
-    return (named != null
-            ? named.stream()
-            : session.partitions().stream().sorted(SessionPartition.IN_TURN))
-        .map(SessionPartition::wanted)
-        .toList();
-  }
-
   public int partitionCount() {
     return session.partitions().size();
   }
@@ -132,17 +118,6 @@ public final class FetchContext {
   /** Runs the action once, on any thread, when there is news or this is no longer current. */
   public void awaitNews(Runnable action) {
     session.inbox.await(action);
-  }
-
-  /**
-   * Notes what is being answered for a partition; true when the answer must name it.
-   *
-   * @deprecated the broker also notes whether the partition is idle
-   */
-  @Deprecated
-  public boolean tells(FetchKey key, PartitionNews news) {
-    SessionPartition partition = session.find(key);
-    return partition == null || tells(partition, news, -1, false);
   }
 
   /**

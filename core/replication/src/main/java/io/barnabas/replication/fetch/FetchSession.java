@@ -68,10 +68,6 @@ final class FetchSession {
     return partitions.values();
   }
 
-  @Nullable SessionPartition find(FetchKey key) {
-    return partitions.get(key);
-  }
-
   /** One key for each topic. */
   Collection<FetchKey> topics() {
     if (topics == null) {

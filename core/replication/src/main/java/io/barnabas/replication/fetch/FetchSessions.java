@@ -43,16 +43,6 @@ public final class FetchSessions {
   private long followerPartitions;
   private long evictions;
 
-  /**
-   * @param maxSessions how many sessions are kept; a client that finds no place gets full answers
-   * @deprecated use {@link #FetchSessions(Clock, Randomness, int, long)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public FetchSessions(Clock clock, Randomness randomness, int maxSessions) {
-    this(clock, randomness, maxSessions, Long.MAX_VALUE);
-  }
-
   /** The same within so much heap. A session that outgrows it ends, and its client starts anew. */
   public FetchSessions(Clock clock, Randomness randomness, int maxSessions, long maxBytes) {
     this(clock, randomness, maxSessions, maxBytes, StateMemory.fixed(maxBytes));
@@ -85,17 +75,6 @@ public final class FetchSessions {
 
   public long evictions() {
     return evictions;
-  }
-
-  /**
-   * Finds out what a request means in the light of its session.
-   *
-   * @deprecated the broker also names the connection
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public FetchContext begin(FetchSessionRequest request) {
-    return begin(request, null, false);
   }
 
   /**

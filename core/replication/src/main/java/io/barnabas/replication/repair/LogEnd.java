@@ -1,7 +1,6 @@
 package io.barnabas.replication.repair;
 
 import io.barnabas.log.LeaderEpochs;
-import io.barnabas.log.PartitionLog;
 import java.util.Comparator;
 
 /**
@@ -12,10 +11,6 @@ import java.util.Comparator;
 public record LogEnd(int epoch, long offset) {
   static final Comparator<LogEnd> ORDER =
       Comparator.comparingInt(LogEnd::epoch).thenComparingLong(LogEnd::offset);
-
-  static LogEnd of(PartitionLog log) {
-    return of(log.leaderEpochs(), log.writtenOffset());
-  }
 
   /** Uses the epoch of the last record, ignoring later epochs without records. */
   public static LogEnd of(LeaderEpochs epochs, long offset) {

@@ -10,16 +10,12 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +31,6 @@ public final class TlsContext {
 
   private final Supplier<TlsSettings> settings;
   private volatile Loaded loaded;
-  private volatile @Nullable SSLContext jdk;
   private volatile boolean connects;
   private String lastRefusal = "";
 
@@ -78,61 +73,6 @@ public final class TlsContext {
         new SslHandler(loaded.tls().newEngine(address.getHostString(), address.getPort())));
   }
 
-  /**
-   * The same certificate for a server of the JDK. It follows {@link #refresh} too. Blocks.
-   *
-   * @deprecated Barnabas no longer uses servers of the JDK
-   */
-  @Deprecated
-  public SSLContext forJdkServer() {
-    try {
-      SSLContext made = SSLContext.getInstance("TLS");
-      jdk = made;
-      renewJdk();
-      return made;
-    } catch (GeneralSecurityException e) {
-      throw new InvalidTlsException("TLS can't be set up", e);
-    }
-  }
-
-  /**
-   * The protocols and cipher suites for a connection of {@link #forJdkServer}.
-   *
-   * @deprecated Barnabas no longer uses servers of the JDK
-   */
-  @Deprecated
-  public SSLParameters parametersForJdkServer() {
-    return loaded.tls().restrict(new SSLParameters());
-  }
-
-  /**
-   * The same, asking for a client certificate as {@code ssl.client.auth} says.
-   *
-   * @deprecated Barnabas no longer uses servers of the JDK
-   */
-  @Deprecated
-  public SSLParameters parametersWithClientAuth() {
-    SSLParameters parameters = parametersForJdkServer();
-    switch (loaded.tls().settings().clientAuth()) {
-      case NONE -> {}
-      case REQUESTED -> parameters.setWantClientAuth(true);
-      case REQUIRED -> parameters.setNeedClientAuth(true);
-    }
-    return parameters;
-  }
-
-  private void renewJdk() {
-    SSLContext context = jdk;
-    try {
-      if (context != null) {
-        context.init(
-            loaded.tls().keys().getKeyManagers(), loaded.tls().trusted().getTrustManagers(), null);
-      }
-    } catch (GeneralSecurityException e) {
-      throw new InvalidTlsException("TLS can't be set up", e);
-    }
-  }
-
   private static SslHandler limited(SslHandler handler) {
     handler.setHandshakeTimeoutMillis(HANDSHAKE_WITHIN_MS);
     return handler;
@@ -170,7 +110,6 @@ public final class TlsContext {
     }
     loaded = next;
     lastRefusal = "";
-    renewJdk();
   }
 
   private static Stream<Path> files(TlsSettings settings) {

@@ -27,30 +27,6 @@ public record TlsSettings(
     boolean checksHost,
     Algorithms algorithms) {
 
-  /**
-   * With the default algorithms.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public TlsSettings(
-      StoreSettings keys,
-      StoreSettings trusted,
-      ClientCertificate clientAuth,
-      List<String> protocols,
-      List<String> cipherSuites,
-      boolean checksHost) {
-    this(
-        keys,
-        trusted,
-        clientAuth,
-        protocols,
-        cipherSuites,
-        checksHost,
-        Algorithms.from(name -> null));
-  }
-
   /** The JDK's names for the parts of an SSLContext; null for its own choice. */
   public record Algorithms(
       String protocol,

@@ -4,6 +4,7 @@ import io.barnabas.environment.Clock;
 import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.CommitWork;
 import io.barnabas.environment.Disk;
+import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Randomness;
@@ -74,6 +75,11 @@ final class CallerShard implements Shard, Disk, Lane {
   }
 
   @Override
+  public Lane lane(DiskUse use, int key) {
+    return this;
+  }
+
+  @Override
   public Lane lane(int key) {
     return this;
   }
@@ -81,12 +87,6 @@ final class CallerShard implements Shard, Disk, Lane {
   @Override
   public <E, R> CommitLane<E, R> commitLane(CommitWork<E, R> work) {
     throw new UnsupportedOperationException();
-  }
-
-  @Deprecated
-  @Override
-  public Lane coldLane(int key) {
-    return this;
   }
 
   @Override

@@ -23,21 +23,6 @@ public record Alert(
     String chineseText,
     boolean isCritical) {
 
-  /**
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Alert(
-      String name, String kind, String about, String text, long sinceMs, boolean isSilent) {
-    this(name, kind, about, text, sinceMs, isSilent, text, true);
-  }
-
-  /** Whether the overview has no other way to tell of it. */
-  public boolean isNews() {
-    return !kind.matches("WITHOUT_LEADER|UNDER_REPLICATED|DISK_FILLS|DIRECTORY_FAILED");
-  }
-
   /** An alert's text without the transactional id at its end, unless the visitor may see that. */
   public static String withTransactionIf(Predicate<String> isSeen, String text) {
     int at = text.lastIndexOf(Finding.TRANSACTIONAL_ID);

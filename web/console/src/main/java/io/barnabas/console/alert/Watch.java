@@ -64,23 +64,6 @@ public final class Watch implements AutoCloseable {
   private record Checked(ClusterHealth health, long atNs) {}
 
   /**
-   * @param address of the database
-   * @param logDirs of this broker
-   * @param label goes before each alert that is posted
-   * @deprecated use {@link #Watch(ObservedCluster, Clients, HistoryAddress, List, String, List)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Watch(
-      ObservedCluster cluster,
-      Clients clients,
-      HistoryAddress address,
-      List<Path> logDirs,
-      String label) {
-    this(cluster, clients, address, logDirs, label, List.of());
-  }
-
-  /**
    * @param configured the channels of the settings
    */
   public Watch(
@@ -119,16 +102,7 @@ public final class Watch implements AutoCloseable {
       List<Silence> silences,
       List<LagThreshold> thresholds,
       List<Notice> recent,
-      boolean isCurrent) {
-    /**
-     * @deprecated use the canonical constructor
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public State(List<Alert> alerts, List<Channel> channels) {
-      this(alerts, channels, List.of(), List.of(), List.of(), List.of(), true);
-    }
-  }
+      boolean isCurrent) {}
 
   /**
    * How a channel keeps up.
@@ -151,15 +125,6 @@ public final class Watch implements AutoCloseable {
       }
     }
 
-    /**
-     * @deprecated use the canonical constructor
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public NewChannel(Channel.Kind kind, String url) {
-      this(kind, url, null, null);
-    }
-
     private Channel channel() {
       return new Channel(0, kind, with(with(url.strip(), "language", language), "secret", secret));
     }
@@ -171,13 +136,6 @@ public final class Watch implements AutoCloseable {
       String encoded = URLEncoder.encode(value.strip(), StandardCharsets.UTF_8);
       return url + (url.contains("#") ? "&" : "#") + option + "=" + encoded;
     }
-  }
-
-  /** Takes a sample of everything. */
-  public void sample() {
-    checkCluster();
-    checkBroker();
-    checkGroups();
   }
 
   /** To be called every five seconds. Waits for no disk and no database. */
@@ -263,17 +221,6 @@ public final class Watch implements AutoCloseable {
         .map(Checked::health);
   }
 
-  /**
-   * How far a group was behind since a time.
-   *
-   * @deprecated use {@link #historyOf(String, long, Predicate)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public History.Series historyOf(String group, long sinceMs) throws IOException {
-    return historyOf(group, sinceMs, _ -> true);
-  }
-
   /** The same in some topics only. */
   public History.Series historyOf(String group, long sinceMs, Predicate<String> topics)
       throws IOException {
@@ -307,11 +254,6 @@ public final class Watch implements AutoCloseable {
   /** The alerts, and what was found too recently to fire. */
   public List<Alert> problems() {
     return alerting.alerts.withPending(System.currentTimeMillis());
-  }
-
-  /** Works while the database is away. */
-  public State state() throws IOException {
-    return state(seenBy(Permit.EVERYTHING));
   }
 
   public State state(AlertView view) {

@@ -43,16 +43,7 @@ public final class OffsetReset {
    * @param partition null for all of the topic
    */
   public record Wish(
-      String topic, String to, long value, boolean apply, @Nullable Integer partition) {
-    /**
-     * @deprecated use the canonical constructor
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Wish(String topic, String to, long value, boolean apply) {
-      this(topic, to, value, apply, null);
-    }
-  }
+      String topic, String to, long value, boolean apply, @Nullable Integer partition) {}
 
   /** A {@link Wish} for several topics. */
   public record OfTopics(List<String> topics, String to, long value, boolean apply) {

@@ -113,17 +113,6 @@ public final class History implements AutoCloseable {
       List<Double> seconds,
       SortedMap<String, List<Long>> partitions) {}
 
-  /**
-   * How far a group was behind since a time; of a long time fewer points are given.
-   *
-   * @deprecated use {@link #of(String, long, Predicate)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Series of(String group, long sinceMs) throws SQLException {
-    return of(group, sinceMs, _ -> true);
-  }
-
   /** The same in some topics only. */
   public synchronized Series of(String group, long sinceMs, Predicate<String> topics)
       throws SQLException {

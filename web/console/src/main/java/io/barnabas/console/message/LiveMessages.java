@@ -9,7 +9,6 @@ import io.barnabas.console.schema.Decoding;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.EventStream;
 import io.barnabas.console.web.Request;
-import io.barnabas.schema.value.ValueDecoder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntPredicate;
-import org.jspecify.annotations.Nullable;
 
 /** Tells the messages of a topic as they come. */
 public final class LiveMessages {
@@ -38,20 +36,6 @@ public final class LiveMessages {
    * @param left how many more there were, which are not shown
    */
   public record Batch(List<Message> messages, int left) {}
-
-  /**
-   * Goes on until the visitor is gone.
-   *
-   * @throws IOException then
-   * @deprecated the console's routes use the package-private overload
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static void run(
-      Cluster cluster, Request request, @Nullable ValueDecoder decoder, EventStream events)
-      throws IOException {
-    run(Decoding.by(decoder), cluster, request, events);
-  }
 
   static void run(Decoding decoding, Cluster cluster, Request request, EventStream events)
       throws IOException {

@@ -27,18 +27,6 @@ public record Message(
 
   private static final int HEADER_OVERHEAD_BYTES = 128;
 
-  /**
-   * A committed message.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Message(
-      int partition, long offset, long time, Payload key, Payload value, List<Header> headers) {
-    this(partition, offset, time, key, value, headers, TransactionStatus.COMMITTED);
-  }
-
   /** One header. */
   public record Header(String name, Payload value) {}
 

@@ -6,7 +6,6 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.console.schema.Decoding;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Request;
-import io.barnabas.schema.value.ValueDecoder;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Some messages of a topic.
@@ -36,29 +34,6 @@ public record MessagePage(
   private static final int MAX_ROWS = 500;
 
   private static final Comparator<Message> BY_TIME = Comparator.comparingLong(Message::time);
-
-  /**
-   * A page of a topic that is all readable.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public MessagePage(List<Message> messages, Map<Integer, Long> next) {
-    this(messages, next, Map.of(), Map.of(), 0);
-  }
-
-  /**
-   * Reads what is asked for: the newest messages, newest first; or from an offset or a time on,
-   * oldest first.
-   *
-   * @deprecated the console's routes use the package-private overload
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static MessagePage of(Cluster cluster, Request request, @Nullable ValueDecoder decoder) {
-    return of(Decoding.by(decoder), cluster, request);
-  }
 
   static MessagePage of(Decoding decoding, Cluster cluster, Request request) {
     Reading reading = new Reading(cluster, request, decoding);

@@ -8,26 +8,13 @@ import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.schema.Decoding;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Request;
-import io.barnabas.schema.value.ValueDecoder;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the message at one offset. */
 public final class OneMessage {
   private OneMessage() {}
-
-  /**
-   * All of it, but for what is longer than a page can show.
-   *
-   * @deprecated the console's routes use the package-private overload
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static Message whole(Cluster cluster, Request request, @Nullable ValueDecoder decoder) {
-    return whole(Decoding.by(decoder), cluster, request);
-  }
 
   static Message whole(Decoding decoding, Cluster cluster, Request request) {
     Found found = read(cluster, request);

@@ -9,7 +9,6 @@ import io.barnabas.console.web.ConsoleBudget;
 import io.barnabas.console.web.EventStream;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.WorkLimit;
-import io.barnabas.schema.value.ValueDecoder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -23,7 +22,6 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Searches a topic for a text, and tells what it finds block by block. The newest 500 matches are
@@ -73,30 +71,7 @@ public final class Search implements TopicScan.Visitor {
       int found,
       boolean isOver,
       long unstable,
-      Undecoded undecoded) {
-    /**
-     * @deprecated use the canonical constructor
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Progress(long searched, long total, long bytes, int found, boolean isOver) {
-      this(searched, total, bytes, found, isOver, 0, Undecoded.NONE);
-    }
-  }
-
-  /**
-   * Searches until all has been seen, enough has been found, or the visitor is gone.
-   *
-   * @throws IOException in the last case
-   * @deprecated the console's routes use the package-private overload
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static void run(
-      Cluster cluster, Request request, @Nullable ValueDecoder decoder, EventStream events)
-      throws IOException {
-    run(Decoding.by(decoder), cluster, request, Set.of(), events);
-  }
+      Undecoded undecoded) {}
 
   /**
    * @param first the partitions that are searched before the others

@@ -53,20 +53,7 @@ public final class Sending {
       @Nullable String key,
       @Nullable String value,
       @Nullable Map<String, String> headers,
-      @Nullable List<DraftHeader> headerList) {
-    /**
-     * @deprecated use the canonical constructor
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Draft(
-        @Nullable Integer partition,
-        @Nullable String key,
-        @Nullable String value,
-        @Nullable Map<String, String> headers) {
-      this(partition, key, value, headers, null);
-    }
-  }
+      @Nullable List<DraftHeader> headerList) {}
 
   /**
    * A header as it was typed.
@@ -96,17 +83,6 @@ public final class Sending {
       @Nullable Edit value,
       @Nullable List<DraftHeader> headers,
       @Nullable Integer partition) {}
-
-  /**
-   * Sends one message, and waits until it is written.
-   *
-   * @deprecated the console's routes use the package-private overload
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static void send(Cluster cluster, String topic, Draft draft) {
-    send(cluster, topic, draft, Encoding.PLAIN);
-  }
 
   static void send(Cluster cluster, String topic, Draft draft, Encoding encoding) {
     List<RecordHeader> headers = new ArrayList<>();

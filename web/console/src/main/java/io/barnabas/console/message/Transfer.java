@@ -41,16 +41,6 @@ public final class Transfer {
 
   private Transfer() {}
 
-  /**
-   * Writes what a read_committed consumer sees now, partition by partition.
-   *
-   * @throws IOException if nobody takes them any more
-   */
-  public static void exportTo(Cluster cluster, Request request, OutputStream out)
-      throws IOException {
-    export(cluster, plan(cluster, request), record -> writeLine(record, Decoding.by(null), out));
-  }
-
   /** What is to be exported; throws {@link ClientException} if a part of it is unavailable. */
   static TopicOffsets plan(Cluster cluster, Request request) {
     TopicOffsets offsets =
@@ -111,20 +101,6 @@ public final class Transfer {
                 decoded(decoding.formats().key(), () -> decoding.key(record)),
                 decoded(decoding.formats().value(), () -> decoding.value(record)))));
     out.write('\n');
-  }
-
-  /**
-   * Sends the messages of a file. Nothing is sent if one of its lines can't be read: they are read
-   * twice, which takes less memory than to keep them.
-   *
-   * @return how many there were
-   * @throws BadRequestException with the line that is broken
-   * @deprecated the console's routes use the package-private overload
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static int importFrom(Cluster cluster, String topic, byte[] file) throws IOException {
-    return importFrom(cluster, topic, file, ImportTimes.KEEP, Partitioning.KEEP_IF_POSSIBLE);
   }
 
   static int importFrom(

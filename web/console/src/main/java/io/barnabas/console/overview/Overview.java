@@ -27,57 +27,8 @@ public record Overview(
     Status status) {
   private static final int ROWS = 6;
 
-  private static final Status UNCHECKED =
-      new Status(Quorum.UNKNOWN, -1, List.of(), List.of(Status.Part.HEALTH));
-
-  /**
-   * Of a cluster whose quorum was not checked.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Overview(
-      @Nullable String clusterId,
-      int brokers,
-      int topics,
-      int partitions,
-      int groups,
-      long bytes,
-      List<Trouble> troubles,
-      List<Alert> alerts,
-      TrafficHistory.Series traffic,
-      List<TopicRow> busiest,
-      List<TopicRow> largest,
-      List<Behind> behind) {
-    this(
-        clusterId,
-        brokers,
-        topics,
-        partitions,
-        groups,
-        bytes,
-        troubles,
-        alerts,
-        traffic,
-        busiest,
-        largest,
-        behind,
-        UNCHECKED);
-  }
-
   /** A group that has something left to read. */
   public record Behind(String id, long lag, long lagMs) {}
-
-  /**
-   * @deprecated use {@link #of(ClusterState, List, List, TrafficHistory, Status)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static Overview of(
-      ClusterState cluster, List<GroupLag> groups, List<Alert> alerts, TrafficHistory traffic) {
-    return of(cluster, groups, alerts, traffic, UNCHECKED);
-  }
 
   public static Overview of(
       ClusterState cluster,

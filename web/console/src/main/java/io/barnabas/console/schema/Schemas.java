@@ -33,15 +33,6 @@ public final class Schemas {
   private final Map<String, ValueDecoder> decoders = new ConcurrentHashMap<>();
   private @Nullable Map<String, TopicSchema> schemas;
 
-  /**
-   * @deprecated use {@link #Schemas(Path, Optional)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Schemas(Path file) {
-    this(file, Optional.empty());
-  }
-
   public Schemas(Path file, Optional<ShownRegistry> registry) {
     this.file = file;
     this.registry = registry;

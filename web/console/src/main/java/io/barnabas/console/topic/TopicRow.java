@@ -19,25 +19,6 @@ public record TopicRow(
     int withoutLeader,
     int uncounted) {
 
-  /**
-   * With all partitions counted.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public TopicRow(
-      String name,
-      boolean internal,
-      int partitions,
-      long messages,
-      long bytes,
-      double perSecond,
-      int underReplicated,
-      int withoutLeader) {
-    this(name, internal, partitions, messages, bytes, perSecond, underReplicated, withoutLeader, 0);
-  }
-
   public static TopicRow of(TopicState topic, double perSecond) {
     return new TopicRow(
         topic.name(),

@@ -1,6 +1,5 @@
 package io.barnabas.console.web;
 
-import io.barnabas.console.ConsoleConfig;
 import io.barnabas.http.HttpServer;
 import io.barnabas.http.ServerLimits;
 import io.barnabas.http.Site;
@@ -29,18 +28,6 @@ public final class WebServer implements AutoCloseable {
     this.site = site;
   }
 
-  /**
-   * Takes the address.
-   *
-   * @throws IOException if it can't be had
-   * @deprecated use {@link #open(Endpoint, Site)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static WebServer open(Endpoint config) throws IOException {
-    return open(config, Site.DIRECT);
-  }
-
   /** As {@link #open(Endpoint)}, behind reverse proxies. */
   public static WebServer open(Endpoint config, Site site) throws IOException {
     InetAddress host = InetAddress.getByName(config.host());
@@ -54,17 +41,6 @@ public final class WebServer implements AutoCloseable {
         }
       }
     }
-  }
-
-  /**
-   * For programs that were compiled against this signature.
-   *
-   * @deprecated use {@link #open(Endpoint)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // its annotation is not on the class path
-  public static WebServer open(ConsoleConfig config) throws IOException {
-    return open((Endpoint) config);
   }
 
   /**

@@ -96,17 +96,6 @@ public final class HttpJson {
   }
 
   /**
-   * Copies a value, including any duplicate keys.
-   *
-   * @deprecated use {@link #copyFindingRepeats}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public void copy(JsonParser from, JsonGenerator to) throws IOException {
-    copyFindingRepeats(from, to);
-  }
-
-  /**
    * Copies the value at the parser's current token, and leaves the parser at the value's last
    * token.
    *

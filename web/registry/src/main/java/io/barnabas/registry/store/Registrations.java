@@ -42,14 +42,6 @@ public final class Registrations {
   }
 
   /**
-   * A schema that is already registered is returned even in read-only or import mode, so that
-   * producers keep working.
-   */
-  public Registered register(String subject, Submission submission) {
-    return register(state -> Settings.target(state, subject), submission);
-  }
-
-  /**
    * Registers a schema, resolving the subject in the same state on which the write is based.
    *
    * @param subject resolves the subject, and may throw to reject the write
@@ -76,16 +68,6 @@ public final class Registrations {
 
   private static Change<Registered> known(StoredVersion version) {
     return Change.none(new Registered(version, false));
-  }
-
-  /**
-   * @deprecated use the overload that takes the state
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public StoredVersion lookUp(String subject, Submission submission, boolean withDeleted) {
-    RegistryState state = log.current();
-    return lookUp(state, Settings.target(state, subject), submission, withDeleted);
   }
 
   /** A name without a context is also tried in the other contexts. */

@@ -48,15 +48,6 @@ public final class SchemaLog {
   private long wins;
 
   /**
-   * @deprecated use the constructor that takes the memory
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public SchemaLog(Cluster cluster, StoreConfig config) {
-    this(cluster, config, config.ownMemory(), _ -> 0, () -> 0, () -> 0);
-  }
-
-  /**
    * Creates the log without reading it yet.
    *
    * @param memory accounts for the stored schemas; new schemas are rejected above its limit

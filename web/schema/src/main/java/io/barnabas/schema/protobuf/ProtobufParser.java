@@ -27,9 +27,6 @@ public final class ProtobufParser {
 
   private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/\\r\\n]++={0,2}");
 
-  public record Parsed(
-      FileDescriptor descriptor, String canonical, String normalized, long heapBytes) {}
-
   private record Built(FileDescriptor file, MapEntries entries) {}
 
   private final Map<String, String> referenced;
@@ -40,17 +37,6 @@ public final class ProtobufParser {
 
   private ProtobufParser(Map<String, String> referenced) {
     this.referenced = referenced;
-  }
-
-  /**
-   * @deprecated it does not say which map entries the message indexes count; use {@link
-   *     io.barnabas.schema.SchemaParser}
-   */
-  @Deprecated
-  public static Parsed parse(String text, Map<String, String> referenced, boolean strict)
-      throws InvalidSchemaException {
-    ProtoFile file = read(text, referenced, strict);
-    return new Parsed(file.descriptor(), file.canonical(), file.normalized(), file.heapBytes());
   }
 
   /** If {@code strict}, the file must also obey the rules that do not matter for reading data. */
@@ -193,15 +179,6 @@ public final class ProtobufParser {
           "The descriptor has uninterpreted options: compile it with protoc");
     }
     return file.toBuilder().clearSourceCodeInfo().build();
-  }
-
-  /**
-   * @deprecated it may move messages from their indexes; use {@link
-   *     io.barnabas.schema.ParsedSchema#formatted}
-   */
-  @Deprecated
-  public static String serialize(FileDescriptor file) {
-    return serialize(file.toProto());
   }
 
   /** Omits the options that no import defines: they have no encoding, and clients reject them. */

@@ -54,18 +54,6 @@ public record JsonWebTokens(
           ErrorCodes.ISSUER_MISSING, "token has no issuer",
           ErrorCodes.SIGNATURE_INVALID, "invalid signature");
 
-  /**
-   * Reads a listener's settings and fetches the keys. Blocks.
-   *
-   * @throws InvalidConfigException if a setting is missing, or there are no keys
-   * @deprecated use {@link #of(BrokerConfig, String, Map)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static JsonWebTokens of(BrokerConfig config, String listener) {
-    return of(config, listener, Map.of());
-  }
-
   /** The same with the options of the listener's login module, which may name a private CA. */
   public static JsonWebTokens of(
       BrokerConfig config, String listener, Map<String, String> options) {

@@ -10,12 +10,12 @@ import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.HostDefaults;
 import io.barnabas.config.InvalidConfigException;
 import io.barnabas.environment.task.Defects;
-import io.barnabas.network.tls.TlsContext;
 import io.barnabas.network.tls.issue.Authority;
 import io.barnabas.network.tls.issue.Identity;
 import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.LoginRefusedException;
 import io.barnabas.security.login.ClientCredentials;
+import io.barnabas.security.tls.JdkTls;
 import io.barnabas.security.tls.TlsSettings;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,6 +32,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLContext;
 import org.jose4j.base64url.Base64Url;
 import org.jose4j.jwk.EcJwkGenerator;
 import org.jose4j.jwk.JsonWebKey;
@@ -81,8 +82,9 @@ class SigningKeysTest {
             "ssl.provider",
             "SunJSSE");
     provider = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-    provider.setHttpsConfigurator(
-        new HttpsConfigurator(new TlsContext(() -> TlsSettings.from(keys::get)).forJdkServer()));
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(JdkTls.load(TlsSettings.from(keys::get)).keys().getKeyManagers(), null, null);
+    provider.setHttpsConfigurator(new HttpsConfigurator(tls));
     provider.createContext(
         "/keys",
         exchange -> {

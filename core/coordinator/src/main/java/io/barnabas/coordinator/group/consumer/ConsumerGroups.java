@@ -5,7 +5,6 @@ import io.barnabas.coordinator.group.GroupMetrics;
 import io.barnabas.coordinator.group.GroupType;
 import io.barnabas.coordinator.group.Groups;
 import io.barnabas.coordinator.group.HeartbeatSender;
-import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.member.Sessions;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
@@ -83,16 +82,6 @@ public final class ConsumerGroups {
   /** Serves the members of consumer groups that speak the classic protocol. */
   public ClassicMembers classicMembers() {
     return classicMembers;
-  }
-
-  /**
-   * @deprecated it gives every client a short interval; pass a {@link HeartbeatSender}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Decision<ConsumerGroupHeartbeatResponse> heartbeat(
-      ConsumerGroupHeartbeatRequest request, Requester requester) {
-    return heartbeat(request, new HeartbeatSender(requester, true));
   }
 
   /**

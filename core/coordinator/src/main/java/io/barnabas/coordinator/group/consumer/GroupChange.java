@@ -3,7 +3,6 @@ package io.barnabas.coordinator.group.consumer;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,11 +108,6 @@ public final class GroupChange extends EpochChange<ConsumerGroup, ConsumerMember
 
   public int memberCount() {
     return group.members().size() - (int) replaced().count() + put.size();
-  }
-
-  /** Members that go with this change. */
-  public Map<String, ConsumerMember> removed() {
-    return Collections.unmodifiableMap(removed);
   }
 
   @Override

@@ -118,10 +118,6 @@ public record OwnedPartitions(SortedMap<Uuid, SortedMap<Integer, Integer>> topic
       topics.computeIfAbsent(topicId, id -> new TreeMap<>()).put(partition, epoch);
     }
 
-    public boolean isEmpty() {
-      return topics.isEmpty();
-    }
-
     /** What has been gathered; to be called once, and nothing added any more. */
     public OwnedPartitions build() {
       if (topics.isEmpty()) {

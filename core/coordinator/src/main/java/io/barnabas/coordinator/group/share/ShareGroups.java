@@ -3,7 +3,6 @@ package io.barnabas.coordinator.group.share;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.HeartbeatSender;
-import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.member.MemberErrors;
 import io.barnabas.coordinator.group.member.MemberSettings;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
@@ -62,17 +61,6 @@ public final class ShareGroups implements GroupProtocol {
 
   public ShareOffsets offsets() {
     return offsets;
-  }
-
-  /**
-   * @deprecated this overload allows a short heartbeat interval for every client; pass a {@link
-   *     HeartbeatSender}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Decision<ShareGroupHeartbeatResponse> heartbeat(
-      ShareGroupHeartbeatRequest request, Requester requester) {
-    return heartbeat(request, new HeartbeatSender(requester, true));
   }
 
   /**

@@ -5,7 +5,6 @@ import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.GroupType;
 import io.barnabas.coordinator.group.HeartbeatSender;
-import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.streams.topology.StreamsStatus;
 import io.barnabas.coordinator.group.streams.topology.Topology;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
@@ -43,17 +42,6 @@ public final class StreamsGroups implements GroupProtocol {
   /** Returns a coordinator's streams groups. The coordinator must host this group type. */
   public static StreamsGroups of(GroupCoordinator coordinator) {
     return coordinator.protocol(StreamsGroups.class);
-  }
-
-  /**
-   * @deprecated this overload allows a short heartbeat interval for every client; pass a {@link
-   *     HeartbeatSender}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Decision<StreamsHeartbeat> heartbeat(
-      StreamsGroupHeartbeatRequest request, Requester requester) {
-    return heartbeat(request, new HeartbeatSender(requester, true));
   }
 
   /**

@@ -21,15 +21,6 @@ public final class LockMemory {
   private final DividedMemory.Part records;
   private long partitionBytes;
 
-  /**
-   * @deprecated use the constructor that takes an account
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public LockMemory(long limitBytes) {
-    this(StateMemory.fixed(limitBytes), new DividedMemory(limitBytes, 1).newPart());
-  }
-
   public LockMemory(StateMemory.Account partitions, DividedMemory.Part records) {
     this.partitions = partitions;
     this.records = records;

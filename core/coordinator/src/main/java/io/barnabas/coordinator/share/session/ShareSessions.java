@@ -55,18 +55,6 @@ public final class ShareSessions {
   private final AtomicInteger freeSlots;
   private final StateMemory.Account memory;
 
-  /**
-   * Creates an empty session cache.
-   *
-   * @param freeSlots shared by all shards
-   * @deprecated use the constructor that takes an account
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public ShareSessions(AtomicInteger freeSlots, long maxBytes) {
-    this(freeSlots, StateMemory.fixed(maxBytes));
-  }
-
   /** Creates an empty session cache that is charged to the process's {@link StateMemory}. */
   public ShareSessions(AtomicInteger freeSlots, StateMemory.Account memory) {
     this.freeSlots = freeSlots;

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 /**
  * Changes the codec of a batch, for topics whose {@code compression.type} is not the producer's.
  */
-public final class Recompression {
+final class Recompression {
   private Recompression() {}
 
   /**
@@ -14,7 +14,7 @@ public final class Recompression {
    * @param maxExpandedBytes what the records may come to when decompressed
    * @throws InvalidBatchException if the records cannot be decompressed within that
    */
-  public static ByteBuffer recompress(
+  static ByteBuffer recompress(
       RecordBatch batch, CompressionType compression, int level, int maxExpandedBytes) {
     GrowingBuffer target = new GrowingBuffer(batch.sizeBytes(), GrowingBuffer.UNBOUNDED);
     try (RecordScanner records = batch.scan(maxExpandedBytes);
