@@ -26,13 +26,12 @@
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-protocol</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-record</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-security</artifactId></dependency>
-    <!-- Only named by a deprecated method of ClientSecurity. Applications get no Netty. -->
-    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-network</artifactId><optional>true</optional></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId></dependency>
     <!-- The peer: what its clients compute, ours must. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-network</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-property</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-simulated-environment</artifactId><scope>test</scope></dependency>
   </dependencies>

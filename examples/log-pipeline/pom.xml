@@ -21,9 +21,6 @@
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-kafka</artifactId><version>${spring-boot.version}</version></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId><version>${spring-boot.version}</version></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>runtime</scope></dependency>
-    <dependency>
-      <groupId>io.barnabas</groupId><artifactId>barnabas-server</artifactId><scope>test</scope>
-      <exclusions><exclusion><groupId>org.tinylog</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-test</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -109,6 +109,7 @@ public final class Barnabas implements AutoCloseable {
   }
 
   /** What the classes of {@code io.barnabas.client.admin} need: topics, groups, configs. */
+  @Internal
   public Cluster cluster() {
     return cluster;
   }

@@ -1,6 +1,5 @@
 package io.barnabas.client;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.text.ConfigProviders;
 import io.barnabas.environment.text.UserProperties;
 import io.barnabas.environment.text.UserTextException;

@@ -14,7 +14,6 @@ import io.barnabas.client.network.BrokerConnection;
 import io.barnabas.client.network.ClientLoop;
 import io.barnabas.client.network.ConnectionException;
 import io.barnabas.client.network.Connections;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.message.DescribeClusterRequest;
@@ -182,14 +181,12 @@ public final class Cluster implements AutoCloseable {
   }
 
   /** Asks the leaders that some metadata names, which saves reading it again. */
-  @Internal
   public <V> SortedMap<TopicPartition, Outcome<V>> askLeaders(
       ClusterView known, Collection<TopicPartition> partitions, Leaders.Question<?, V> question) {
     return askLeaders(known, partitions, question, config.patienceMs());
   }
 
   /** As above, but retries only for the given time. */
-  @Internal
   public <V> SortedMap<TopicPartition, Outcome<V>> askLeaders(
       ClusterView known,
       Collection<TopicPartition> partitions,
@@ -224,7 +221,6 @@ public final class Cluster implements AutoCloseable {
   }
 
   /** The shared connection to a broker, for requests with a timeout of their own. */
-  @Internal
   public BrokerConnection connection(BrokerAddress address, int timeoutMs) {
     return new BrokerConnection(loop, brokers.connections(), address, timeoutMs);
   }
@@ -290,7 +286,6 @@ public final class Cluster implements AutoCloseable {
   }
 
   /** A cluster with all that the properties say of connections. */
-  @Internal
   public static Cluster of(ClientProperties properties, String defaultClientId) {
     Cluster cluster = new Cluster(ClientConfig.from(properties, defaultClientId));
     try {

@@ -1,6 +1,5 @@
 package io.barnabas.client;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import java.util.List;
 import java.util.Optional;

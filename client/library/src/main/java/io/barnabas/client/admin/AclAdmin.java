@@ -2,7 +2,6 @@ package io.barnabas.client.admin;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.CreateAclsRequest;
 import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
 import io.barnabas.protocol.message.CreateAclsResponse;
@@ -44,7 +43,6 @@ public final class AclAdmin {
   }
 
   /** Returns the number of ACLs that each filter deleted. */
-  @Internal
   public List<Integer> deleteAndCount(List<DeleteAclsFilter> filters) {
     var results =
         cluster
@@ -56,7 +54,6 @@ public final class AclAdmin {
   }
 
   /** The filter with all parts of an ACL. */
-  @Internal
   public static DeleteAclsFilter filterOf(AclCreation acl) {
     return new DeleteAclsFilter()
         .resourceTypeFilter(acl.resourceType())

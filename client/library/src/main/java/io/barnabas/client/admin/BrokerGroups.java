@@ -6,7 +6,6 @@ import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.group.GroupOffsets;
 import io.barnabas.client.metadata.Node;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -34,7 +33,6 @@ import java.util.function.Function;
  *
  * <p>Internal: applications have no use for it.
  */
-@Internal
 public record BrokerGroups(Cluster cluster, int broker) {
   private static final int GROUPS_IN_REQUEST = 50;
   private static final short FIRST_FETCH_OF_SEVERAL = 8;

@@ -2,7 +2,6 @@ package io.barnabas.client.admin;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.DescribeConfigsRequest;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
@@ -58,7 +57,6 @@ public final class ConfigAdmin {
   }
 
   /** The values by name, without those that are unset or hidden. */
-  @Internal
   public static Map<String, String> values(List<ConfigEntry> configs) {
     Map<String, String> values = new HashMap<>();
     for (ConfigEntry config : configs) {
@@ -70,13 +68,11 @@ public final class ConfigAdmin {
   }
 
   /** The min.insync.replicas among a topic's configs. */
-  @Internal
   public static int minIsr(List<ConfigEntry> configs) {
     return Integer.parseInt(values(configs).getOrDefault("min.insync.replicas", "1"));
   }
 
   /** The min.insync.replicas of each topic, without transferring its other configs. */
-  @Internal
   public Map<String, Integer> minIsrByTopic(List<String> topics) {
     Map<String, Integer> found = new HashMap<>();
     if (!topics.isEmpty()) {

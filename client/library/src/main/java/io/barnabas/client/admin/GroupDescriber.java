@@ -7,7 +7,6 @@ import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.group.ClientAssignment;
 import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.metadata.Node;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -50,7 +49,6 @@ public final class GroupDescriber {
   }
 
   /** Describes a classic, consumer or streams group, with its type; empty if there is none. */
-  @Internal
   public Optional<Map.Entry<String, GroupDescription>> describeWithType(String groupId) {
     return ifFound(() -> describe(groupId))
         .map(it -> Map.entry(it.epochs() == null ? "classic" : "consumer", it))

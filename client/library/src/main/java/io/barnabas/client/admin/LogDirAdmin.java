@@ -4,7 +4,6 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.metadata.ByTopic;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AlterReplicaLogDirsRequest;
 import io.barnabas.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDir;
@@ -36,7 +35,6 @@ public final class LogDirAdmin {
   }
 
   /** The log directories of one broker, with only these partitions. */
-  @Internal
   public List<LogDir> describe(int brokerId, Collection<TopicPartition> partitions) {
     return describe(
         brokerId,

@@ -7,7 +7,6 @@ import io.barnabas.client.cluster.Leaders;
 import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.Outcome;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.ListOffsetsRequest;
 import io.barnabas.protocol.message.ListOffsetsResponse;
 import java.util.Collection;
@@ -47,7 +46,6 @@ public final class OffsetLookup {
   }
 
   /** One kind of offset of each partition. Throws {@link ClientException} if one can't be told. */
-  @Internal
   public SortedMap<TopicPartition, Long> findAll(
       Collection<TopicPartition> partitions, OffsetSpec spec) {
     Map<TopicPartition, OffsetSpec> specs = new HashMap<>();
@@ -69,7 +67,6 @@ public final class OffsetLookup {
   }
 
   /** One kind of offset of those partitions whose leaders, as some metadata has them, report it. */
-  @Internal
   public Map<TopicPartition, Long> findAvailable(
       ClusterView known, Collection<TopicPartition> partitions, OffsetSpec spec) {
     Map<TopicPartition, OffsetSpec> specs = new HashMap<>();

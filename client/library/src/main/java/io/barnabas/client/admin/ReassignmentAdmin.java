@@ -6,7 +6,6 @@ import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.metadata.Node;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
@@ -48,7 +47,6 @@ public final class ReassignmentAdmin {
   }
 
   /** As {@link #ongoing}, but none where the cluster does not tell this client at once. */
-  @Internal
   public SortedMap<TopicPartition, PartitionMove> ongoingIfTold() {
     Node controller = cluster.view().nodes().get(cluster.view().controllerId());
     try {

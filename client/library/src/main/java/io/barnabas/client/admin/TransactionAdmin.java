@@ -5,7 +5,6 @@ import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.metadata.Node;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.DescribeTransactionsRequest;
@@ -62,7 +61,6 @@ public final class TransactionAdmin {
   }
 
   /** The transactional ids of those producers that have one. */
-  @Internal
   public Map<Long, String> idsOf(Collection<Long> producerIds) {
     Map<Long, String> ids = new HashMap<>();
     if (!producerIds.isEmpty()) {

@@ -6,7 +6,6 @@ import io.barnabas.client.metadata.Node;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.network.ConnectionException;
 import io.barnabas.client.network.Connections;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
@@ -81,7 +80,6 @@ public final class Coordinator {
   }
 
   /** Asks once, in the newest version, and waits for {@code request.timeout.ms}. */
-  @Internal
   public <R extends Message> CompletionStage<R> askChecked(
       Message request, Class<R> answerType, ToIntFunction<? super R> errorOf) {
     int timeoutMs = brokers.config().requestTimeoutMs();

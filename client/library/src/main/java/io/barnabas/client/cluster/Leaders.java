@@ -5,7 +5,6 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.MetadataReading;
 import io.barnabas.client.metadata.Outcome;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.Message;
 import java.util.ArrayList;
@@ -57,7 +56,6 @@ public final class Leaders {
   }
 
   /** Goes by metadata that the caller has just read, and asks for it anew only to retry. */
-  @Internal
   public Leaders(Brokers brokers, Retries retries, ClusterView known) {
     Leaders asking = new Leaders(brokers, retries);
     AtomicBoolean isFirst = new AtomicBoolean(true);
@@ -95,7 +93,6 @@ public final class Leaders {
   }
 
   /** As above, but retries only for the given time. */
-  @Internal
   public <V> CompletionStage<SortedMap<TopicPartition, Outcome<V>>> ask(
       Collection<TopicPartition> partitions, Question<?, V> question, int patienceMs) {
     Survey<V> survey = new Survey<>(partitions, question);

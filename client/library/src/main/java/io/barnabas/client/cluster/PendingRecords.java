@@ -3,7 +3,6 @@ package io.barnabas.client.cluster;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 
@@ -13,7 +12,6 @@ import io.barnabas.protocol.message.FetchResponse.PartitionData;
  *
  * <p>Internal: applications have no use for it.
  */
-@Internal
 public final class PendingRecords {
   private PendingRecords() {}
 

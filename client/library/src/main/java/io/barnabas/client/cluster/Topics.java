@@ -7,7 +7,6 @@ import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.MetadataReading;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.task.Stages;
@@ -184,7 +183,6 @@ public final class Topics {
   }
 
   /** Logs the cause if retries go on for seconds. */
-  @Internal
   public void onRetry(long attemptStartNs, Supplier<String> cause) {
     stall.onRetry(attemptStartNs, cause);
   }

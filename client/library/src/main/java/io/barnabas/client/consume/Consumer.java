@@ -4,6 +4,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.Deserializer;
+import io.barnabas.client.Internal;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.consume.Place.Origin;
 import io.barnabas.client.group.CommittedOffset;
@@ -85,6 +86,7 @@ public final class Consumer<K, V> implements AutoCloseable {
    *
    * @param settings with Kafka's names
    */
+  @Internal
   public static <K, V> Consumer<K, V> open(
       Cluster cluster,
       ClientProperties settings,
@@ -99,6 +101,7 @@ public final class Consumer<K, V> implements AutoCloseable {
    *
    * @param assignors empty for those that the settings name
    */
+  @Internal
   public static Consumer<byte[], byte[]> openLikeKafka(
       Cluster cluster, ClientProperties settings, List<Assignor> assignors) {
     return new Consumer<>(
@@ -108,6 +111,7 @@ public final class Consumer<K, V> implements AutoCloseable {
   }
 
   /** Limits how long this consumer's calls wait. */
+  @Internal
   public BlockingCalls calls() {
     return calls;
   }

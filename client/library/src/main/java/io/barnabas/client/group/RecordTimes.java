@@ -8,7 +8,6 @@ import io.barnabas.client.cluster.Leaders;
 import io.barnabas.client.cluster.PendingRecords;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.Outcome;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Outbound;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -40,7 +39,6 @@ import java.util.TreeMap;
  *
  * <p>Internal: applications have no use for it.
  */
-@Internal
 public final class RecordTimes {
   private static final int FIRST_PARTITION_BYTES = 4 << 10;
   private static final int RESPONSE_BYTES = 1 << 20;

@@ -1,7 +1,6 @@
 package io.barnabas.client.metadata;
 
 import io.barnabas.client.TopicPartition;
-import io.barnabas.environment.Internal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Internal: applications have no use for it.
  */
-@Internal
 public final class ByTopic {
   private ByTopic() {}
 

@@ -3,7 +3,6 @@ package io.barnabas.client.metadata;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -70,7 +69,6 @@ public record ClusterView(
   }
 
   /** The partitions of all described topics, by name. */
-  @Internal
   public SequencedMap<TopicPartition, PartitionView> partitions() {
     SequencedMap<TopicPartition, PartitionView> all = new LinkedHashMap<>();
     for (TopicView topic : allTopics()) {

@@ -3,7 +3,6 @@ package io.barnabas.client.metadata;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
@@ -51,7 +50,6 @@ public record TopicView(
   }
 
   /** The names of all its partitions, in order. */
-  @Internal
   public List<TopicPartition> topicPartitions() {
     return partitions.stream().map(it -> new TopicPartition(name, it.index())).toList();
   }

@@ -2,7 +2,6 @@ package io.barnabas.client.network;
 
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.real.SelectorShard;
@@ -97,7 +96,6 @@ public final class ClientLoop implements AutoCloseable {
   }
 
   /** Completes as the stage does, but with the failure explained. */
-  @Internal
   public static <R> CompletionStage<R> explained(
       CompletionStage<R> stage, Function<Throwable, ClientException> explain) {
     CompletableFuture<R> target = new CompletableFuture<>();

@@ -1,6 +1,5 @@
 package io.barnabas.client.network;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Transport;
 import io.barnabas.protocol.login.ClientLogins;
 import io.barnabas.protocol.login.JaasText;
@@ -49,7 +48,6 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogins> c
    * As {@link #from}, and loads the login classes that the settings name, where there are plugins.
    * So they must come from whoever runs this process.
    */
-  @Internal
   public static ClientSecurity withPlugins(Map<String, String> settings) {
     return from(settings::get, settings);
   }

@@ -1,7 +1,6 @@
 package io.barnabas.client.network;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.channel.RequestTimeoutException;
@@ -99,7 +98,6 @@ public final class ConnectionException extends ClientException {
   }
 
   /** Adds the likely cause if a broker has hung up before its first response. */
-  @Internal
   public ConnectionException atFirstContact(ClientSecurity security) {
     boolean hasHungUp = RequestChannel.isHangUp(getCause());
     if (!hasHungUp || (security.tls().isPresent() && security.credentials().isPresent())) {

@@ -3,7 +3,6 @@ package io.barnabas.client.network;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.metadata.ClusterView;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.protocol.ApiKey;
@@ -51,19 +50,16 @@ public final class Connections {
   }
 
   /** Others, to whichever nodes the addresses lead to. */
-  @Internal
   public Connections unchecked() {
     return new Connections(shard, transport, settings);
   }
 
   /** Has new connections, also the {@link #fresh} ones, reach only this cluster's brokers. */
-  @Internal
   public void expect(ClusterView cluster) {
     expected.learn(cluster);
   }
 
   /** Heeds {@code metadata.cluster.check.enable=false}. Any thread. */
-  @Internal
   public void configure(ClientProperties properties) {
     if (!properties.flag("metadata.cluster.check.enable", true)) {
       expected.stopChecking();

@@ -1,6 +1,5 @@
 package io.barnabas.client.network;
 
-import io.barnabas.environment.Internal;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +16,6 @@ public final class ResponseTooLargeException extends IOException {
   }
 
   /** Whether this exception type is in the failure's cause chain. */
-  @Internal
   public static boolean isBehind(@Nullable Throwable failure) {
     return failure != null
         && (failure instanceof ResponseTooLargeException || isBehind(failure.getCause()));

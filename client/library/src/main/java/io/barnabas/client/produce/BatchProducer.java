@@ -5,7 +5,6 @@ import io.barnabas.client.cluster.Brokers;
 import io.barnabas.client.cluster.Retries;
 import io.barnabas.client.cluster.Topics;
 import io.barnabas.client.metadata.TopicView;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntUnaryOperator;
@@ -60,7 +59,6 @@ public final class BatchProducer {
   }
 
   /** Makes the next record of each of the topic's partitions start a new batch. Any thread. */
-  @Internal
   public void endBatches(TopicView topic) {
     accumulator.endBatches(topic);
   }

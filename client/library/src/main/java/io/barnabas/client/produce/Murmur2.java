@@ -1,6 +1,5 @@
 package io.barnabas.client.produce;
 
-import io.barnabas.environment.Internal;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -11,7 +10,6 @@ import java.nio.ByteOrder;
  *
  * <p>Internal: applications have no use for it.
  */
-@Internal
 public final class Murmur2 {
   private static final int SEED = 0x9747b28c;
   private static final int MIX = 0x5bd1e995;

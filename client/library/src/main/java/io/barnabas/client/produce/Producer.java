@@ -3,6 +3,7 @@ package io.barnabas.client.produce;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
+import io.barnabas.client.Internal;
 import io.barnabas.client.Serializer;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Topics;
@@ -58,6 +59,7 @@ public final class Producer<K, V> implements AutoCloseable {
    *
    * @param settings with Kafka's names
    */
+  @Internal
   public static <K, V> Producer<K, V> open(
       Cluster cluster,
       ClientProperties settings,
@@ -187,6 +189,7 @@ public final class Producer<K, V> implements AutoCloseable {
    *
    * @throws ClientException if it is refused, or the time is over
    */
+  @Internal
   public TopicView topicWith(String name, int partition) {
     TopicView known = core.topics.known(name);
     if (known != null && partition < known.partitions().size()) {
@@ -215,6 +218,7 @@ public final class Producer<K, V> implements AutoCloseable {
    *
    * @throws ClientException if it is not there
    */
+  @Internal
   public TopicView topic(String name) {
     TopicView known = core.topics.known(name);
     return known == null

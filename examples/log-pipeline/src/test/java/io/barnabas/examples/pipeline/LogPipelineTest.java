@@ -4,13 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.adapter.spring.AdaptedConsumerFactory;
 import io.barnabas.adapter.spring.AdaptedProducerFactory;
-import io.barnabas.broker.BrokerProcess;
-import io.barnabas.config.BrokerConfig;
-import io.barnabas.config.HostDefaults;
+import io.barnabas.test.TestCluster;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -22,7 +18,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.kafka.autoconfigure.KafkaConfigBuilder;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
@@ -42,23 +37,12 @@ import org.springframework.web.client.RestClient;
 @Timeout(90)
 @Tag("slow")
 class LogPipelineTest {
-  private static BrokerProcess broker;
+  private static TestCluster kafka;
   private static ConfigurableApplicationContext spring;
 
   @BeforeAll
-  static void start(@TempDir Path folder) {
-    Map<String, String> settings =
-        Map.of(
-            "listeners",
-            "PLAINTEXT://127.0.0.1:0",
-            "log.dirs",
-            folder.toString(),
-            "console.port",
-            "-1",
-            "group.initial.rebalance.delay.ms",
-            "0");
-    broker =
-        BrokerProcess.start(BrokerConfig.parse(settings, new HostDefaults(3, folder.toString())));
+  static void start() {
+    kafka = TestCluster.builder().start();
     spring =
         SpringApplication.run(
             LogPipeline.class,
@@ -66,14 +50,13 @@ class LogPipelineTest {
             "--logging.level.root=warn",
             "--logging.exception-conversion-word=%ex{0}",
             "--spring.datasource.url=jdbc:h2:mem:lines",
-            "--spring.kafka.bootstrap-servers=127.0.0.1:"
-                + broker.addresses().getFirst().getPort());
+            "--spring.kafka.bootstrap-servers=" + kafka.bootstrapServers());
   }
 
   @AfterAll
   static void stop() {
     spring.close();
-    broker.stop();
+    kafka.close();
   }
 
   @Test

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
-import io.barnabas.environment.Internal;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -17,13 +16,10 @@ import japicmp.model.JApiParameter;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipFile;
 import javassist.CtClass;
 import javassist.Modifier;
@@ -40,21 +35,19 @@ import javassist.NotFoundException;
 
 /** Compares the public APIs of two builds, using the signature jars written by {@link KeepApi}. */
 record ApiComparison(List<JApiClass> classes, Artifacts oldArtifacts, Artifacts artifacts) {
-  /** Enums that any Kafka release may extend, so callers' switches over them need a default. */
-  private static final Set<String> GROW_WITH_KAFKA =
-      Set.of(
-          "io.barnabas.protocol.ApiKey",
-          "io.barnabas.protocol.ErrorCode",
-          "io.barnabas.metadata.image.KnownFeature",
-          "io.barnabas.metadata.image.MetadataVersion");
+  /** Any Kafka release may extend this enum, so a switch over it needs a default. */
+  private static final String GROWS_WITH_KAFKA = "io.barnabas.protocol.ErrorCode";
 
-  static ApiComparison of(Path oldJarGz, Path currentJarGz, Path scratch) throws IOException {
-    JApiCmpArchive old = unzipped(oldJarGz, scratch);
-    JApiCmpArchive current = unzipped(currentJarGz, scratch);
+  /** The artifacts that the manual tells applications to depend on. */
+  private static final List<String> LIBRARIES =
+      List.of("barnabas-client", "barnabas-kafka-clients", "barnabas-test");
+
+  static ApiComparison of(Path oldJar, Path currentJar) throws IOException {
+    JApiCmpArchive old = new JApiCmpArchive(oldJar.toFile(), "n.a.");
+    JApiCmpArchive current = new JApiCmpArchive(currentJar.toFile(), "n.a.");
     Options options = Options.newDefault();
-    // Ignore missing third-party classes: optional dependencies, and libraries that only an old
-    // release used.
-    options.addIgnoreMissingClassRegularExpression("(?!io\\.barnabas\\.).*");
+    // The jars lack third-party classes, and our own unlisted ones.
+    options.setIgnoreMissingClasses(true);
     return new ApiComparison(
         new JarArchiveComparator(JarArchiveComparatorOptions.of(options)).compare(old, current),
         artifactsIn(old),
@@ -75,15 +68,6 @@ record ApiComparison(List<JApiClass> classes, Artifacts oldArtifacts, Artifacts 
     return breaks;
   }
 
-  /** Returns the types that are public API now but were not in the old build. */
-  List<String> addedPromises() {
-    return classes.stream()
-        .filter(it -> !wasPromised(it))
-        .filter(it -> it.getNewClass().filter(ApiComparison::isPromised).isPresent())
-        .map(JApiClass::getFullyQualifiedName)
-        .toList();
-  }
-
   /**
    * Finds artifacts that no longer provide a class. A class may move, if every artifact that
    * provided it still does so transitively.
@@ -95,7 +79,7 @@ record ApiComparison(List<JApiClass> classes, Artifacts oldArtifacts, Artifacts 
             .map(JApiClass::getFullyQualifiedName)
             .collect(toSet());
     Set<String> losses = new TreeSet<>();
-    for (String artifact : oldArtifacts.contents().keySet()) {
+    for (String artifact : LIBRARIES) {
       Set<String> lost = oldArtifacts.classPathOf(artifact);
       lost.retainAll(kept);
       lost.removeAll(artifacts.classPathOf(artifact));
@@ -154,7 +138,7 @@ record ApiComparison(List<JApiClass> classes, Artifacts oldArtifacts, Artifacts 
 
   private static List<String> shapeChanges(CtClass old, CtClass current) {
     List<String> changes = new ArrayList<>();
-    if (!GROW_WITH_KAFKA.contains(old.getName())) {
+    if (!GROWS_WITH_KAFKA.equals(old.getName())) {
       Cases.added(old, current).forEach(it -> changes.add("gained " + it));
     }
     boolean wasOpen = !Cases.isSealed(old) && !Modifier.isFinal(old.getModifiers());
@@ -187,33 +171,17 @@ record ApiComparison(List<JApiClass> classes, Artifacts oldArtifacts, Artifacts 
     return type.getOldClass().filter(ApiComparison::isPromised).isPresent();
   }
 
-  /**
-   * Whether the type is public API: visible to other packages, and not marked internal by itself,
-   * an enclosing type or its package.
-   */
+  /** Whether other packages see the type. */
   private static boolean isPromised(CtClass type) {
     int modifiers = type.getModifiers();
-    if (!(Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers))
-        || type.hasAnnotation(Internal.class)) {
+    if (!(Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers))) {
       return false;
     }
     try {
-      if (type.getDeclaringClass() != null) {
-        return isPromised(type.getDeclaringClass());
-      }
+      return type.getDeclaringClass() == null || isPromised(type.getDeclaringClass());
     } catch (NotFoundException e) {
       throw new IllegalStateException(e);
     }
-    CtClass info = type.getClassPool().getOrNull(type.getPackageName() + ".package-info");
-    return info == null || !info.hasAnnotation(Internal.class);
-  }
-
-  private static JApiCmpArchive unzipped(Path kept, Path scratch) throws IOException {
-    Path jar = Files.createTempFile(scratch, "api", ".jar");
-    try (InputStream in = new GZIPInputStream(Files.newInputStream(kept))) {
-      Files.copy(in, jar, StandardCopyOption.REPLACE_EXISTING);
-    }
-    return new JApiCmpArchive(jar.toFile(), "n.a.");
   }
 
   private static Artifacts artifactsIn(JApiCmpArchive archive) throws IOException {

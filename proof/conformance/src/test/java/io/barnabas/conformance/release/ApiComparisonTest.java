@@ -2,11 +2,12 @@ package io.barnabas.conformance.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.Internal;
+import io.barnabas.client.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that deliberate API breaks in small sample checkouts are detected. */
 class ApiComparisonTest {
+  private static final PublicTypes TYPES = new PublicTypes(Set.of("sample.Server"));
+
   @TempDir Path folder;
   private Checkout old;
   private Checkout current;
@@ -29,16 +32,15 @@ class ApiComparisonTest {
     }
 
     void server(String members) throws IOException {
-      module("core/a", "", "public class Server {" + members + "}");
+      module("core/barnabas-client", "", "public class Server {" + members + "}");
     }
 
     void module(String path, String dependency, String source) throws IOException {
-      module(path, dependency, source, "", "21");
+      module(path, dependency, source, "21");
     }
 
     /** Creates and compiles a module whose artifact id is its folder name. */
-    void module(String path, String dependency, String source, String packageMark, String java)
-        throws IOException {
+    void module(String path, String dependency, String source, String java) throws IOException {
       Path module = root.resolve(path);
       Path classes = Files.createDirectories(module.resolve("target/classes"));
       Files.writeString(
@@ -47,18 +49,15 @@ class ApiComparisonTest {
               .formatted(module.getFileName(), dependency));
       String header = "package sample; import " + Internal.class.getName() + ";";
       Path file = Files.writeString(module.resolve("Server.java"), header + source);
-      Path info =
-          Files.writeString(module.resolve("package-info.java"), packageMark + " " + header);
       String[] arguments = {
         "-proc:none",
         "--release",
         java,
         "-cp",
-        "../../core/environment/target/classes",
+        "../../client/library/target/classes",
         "-d",
         "" + classes,
-        "" + file,
-        "" + info
+        "" + file
       };
       assertThat(
               ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, arguments))
@@ -74,9 +73,8 @@ class ApiComparisonTest {
 
   private ApiComparison comparison() throws IOException {
     return ApiComparison.of(
-        KeepApi.ofRelease(old.root(), folder.resolve("old.jar.gz")),
-        KeepApi.ofCandidate(current.root(), folder.resolve("current.jar.gz")),
-        folder);
+        new KeepApi(old.root(), TYPES).ofRelease(folder.resolve("old.jar")),
+        new KeepApi(current.root(), TYPES).ofCandidate(folder.resolve("current.jar")));
   }
 
   private List<String> breaks() throws IOException {
@@ -89,13 +87,13 @@ class ApiComparisonTest {
   }
 
   @Test
-  void changedSignaturesAndNewPublicTypesAreNoticed() throws IOException {
+  void changedSignaturesAreNoticed() throws IOException {
     old.server(
         """
         public void start(String name) {}
         public static class Gone {}
-        public static class MarkedLate {}
-        @Internal public static class NeverPromised {}
+        public static class Closed {}
+        @Internal public void neverPromised() {}
         public interface Open {}
         public interface Unchanged { @Internal void run(); }
         public static class Generic { public java.util.List<String> all() { return null; } }
@@ -103,9 +101,8 @@ class ApiComparisonTest {
     current.server(
         """
         public void start(CharSequence name) {}
-        @Internal public static class MarkedLate { private MarkedLate() {} }
+        public static class Closed { private Closed() {} }
         public static class Added {}
-        @Internal public static class Marked { public static class Inner {} }
         static class Hidden { public static class Inner {} }
         public interface Open { @Internal void run(); }
         public interface Unchanged { @Internal void run(); }
@@ -118,19 +115,8 @@ class ApiComparisonTest {
             "Gone CLASS_REMOVED",
             "Open METHOD_ADDED_TO_INTERFACE run()",
             "Generic METHOD_RETURN_TYPE_GENERICS_CHANGED all()")
-        .anyMatch(it -> it.startsWith("MarkedLate "))
-        .noneMatch(it -> it.startsWith("NeverPromised") || it.startsWith("Unchanged"));
-    assertThat(comparison().addedPromises()).containsExactly("sample.Server$Added");
-  }
-
-  @Test
-  void theMarkOfAPackageCoversItsTypes() throws IOException {
-    old.module("core/a", "", "class Server {}");
-    current.server("");
-    assertThat(comparison().addedPromises()).containsExactly("sample.Server");
-
-    current.module("core/a", "", "public class Server {}", "@Internal", "21");
-    assertThat(comparison().addedPromises()).isEmpty();
+        .anyMatch(it -> it.startsWith("Closed "))
+        .noneMatch(it -> it.contains("neverPromised") || it.startsWith("Unchanged"));
   }
 
   @Test
@@ -142,7 +128,7 @@ class ApiComparisonTest {
         public record Retyped(java.util.List<String> a) {}
         public record NoRecord(int a) {}
         public record Renamed(int a) {}
-        @Internal public record NeverPromised(int a) {}
+        record NeverPromised(int a) {}
         """);
     current.server(
         """
@@ -151,7 +137,7 @@ class ApiComparisonTest {
         public record Retyped(java.util.List<Long> a) {}
         public static final class NoRecord {}
         public record Renamed(int b) { public int a() { return b; } }
-        @Internal public record NeverPromised(long a) {}
+        record NeverPromised(long a) {}
         """);
 
     assertThat(breaks())
@@ -165,7 +151,7 @@ class ApiComparisonTest {
     old.server(
         """
         public enum Color { RED }
-        @Internal public enum NeverPromised { A }
+        enum NeverPromised { A }
         public sealed interface Grown { record A() implements Grown {} }
         public sealed interface Opened { record A() implements Opened {} }
         public interface Closed { record A() implements Closed {} }
@@ -176,10 +162,10 @@ class ApiComparisonTest {
     current.server(
         """
         public enum Color { RED, BLUE }
-        @Internal public enum NeverPromised { A, B }
+        enum NeverPromised { A, B }
         public sealed interface Grown {
           record A() implements Grown {}
-          @Internal record B() implements Grown {}
+          record B() implements Grown {}
         }
         record Hidden() implements Grown {}
         public interface Opened { record A() implements Opened {} }
@@ -221,40 +207,64 @@ class ApiComparisonTest {
   void aClassMayMoveOnlyToAnArtifactThatIsPassedOn(String terms, boolean isPassedOn)
       throws IOException {
     old.server("");
-    current.module("core/a", on("b", ""), "");
+    current.module("core/barnabas-client", on("b", ""), "");
     current.module("core/b", on("c", terms), "");
     current.module("core/c", "", "public class Server {}");
 
     assertThat(breaks())
-        .isEqualTo(isPassedOn ? List.of() : List.of("a lost classes that are in c"));
+        .isEqualTo(isPassedOn ? List.of() : List.of("barnabas-client lost classes that are in c"));
   }
 
   @Test
   void aDroppedDependencyAndARenamedArtifactAreNoticed() throws IOException {
     old.server("");
-    old.module("io/user", on("a", ""), "");
-    old.module("io/before", on("a", ""), "");
+    old.module("io/barnabas-test", on("barnabas-client", ""), "");
+    old.module("io/barnabas-kafka-clients", on("barnabas-client", ""), "");
     current.server("");
-    current.module("io/user", "", "");
-    current.module("io/after", on("a", ""), "");
+    current.module("io/barnabas-test", "", "");
+    current.module("io/after", on("barnabas-client", ""), "");
 
     assertThat(breaks())
-        .containsExactly("before lost classes that are in a", "user lost classes that are in a");
-  }
-
-  @Test
-  void theSimulatedEnvironmentIsCompared() throws IOException {
-    old.module("proof/simulated-environment", "", "public class Server { public int seed; }");
-    current.module("proof/simulated-environment", "", "public class Server {}");
-
-    assertThat(breaks()).containsExactly("sample.Server FIELD_REMOVED seed");
+        .containsExactly(
+            "barnabas-kafka-clients lost classes that are in barnabas-client",
+            "barnabas-test lost classes that are in barnabas-client");
   }
 
   @Test
   void aLaterJavaIsNoticed() throws IOException {
     old.server("");
-    current.module("core/a", "", "public class Server {}", "", "25");
+    current.module("core/barnabas-client", "", "public class Server {}", "25");
 
     assertThat(breaks()).contains("sample.Server needs a later Java");
+  }
+
+  @Test
+  void onlyListedTypesAreCompared() throws IOException {
+    old.module("core/barnabas-client", "", "public class Server {}");
+    current.module("core/barnabas-client", "", "");
+    PublicTypes none = new PublicTypes(Set.of());
+
+    assertThat(breaks()).contains("sample.Server CLASS_REMOVED");
+    assertThat(
+            ApiComparison.of(
+                    new KeepApi(old.root(), none).ofRelease(folder.resolve("old.jar")),
+                    new KeepApi(current.root(), none).ofCandidate(folder.resolve("current.jar")))
+                .breaks())
+        .isEmpty();
+  }
+
+  @Test
+  void anUnlistedTypeInASignatureIsNoticed() throws IOException {
+    current.server(
+        """
+        public java.util.List<io.barnabas.client.Cluster> all() { return null; }
+        @Internal public io.barnabas.client.Cluster marked() { return null; }
+        io.barnabas.client.Cluster hidden() { return null; }
+        """);
+
+    assertThat(new KeepApi(current.root(), TYPES).leaks())
+        .singleElement()
+        .asString()
+        .startsWith("sample/Server all(");
   }
 }

@@ -61,9 +61,7 @@ class ArchitectureTest {
           entry("core/mirror-source", List.of("log", "replication")),
           entry("io/security", List.of()),
           entry("io/network", List.of("security")),
-          // The library needs network only for NettyTransport, a parameter of a deprecated
-          // ClientSecurity method.
-          entry("client/library", List.of("network", "security")),
+          entry("client/library", List.of("security")),
           entry("broker/plugin", List.of("config", "metadata", "security")),
           entry("io/object-store", List.of("config", "security")),
           entry("broker/quorum", List.of("config", "metadata")),
@@ -115,11 +113,7 @@ class ArchitectureTest {
   @BeforeAll
   void importClasses() throws IOException {
     ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
-    modules =
-        Artifacts.modules(ROOT).stream()
-            .map(it -> ROOT.relativize(it).toString())
-            .filter(it -> !it.startsWith("proof/"))
-            .toList();
+    modules = Artifacts.modules(ROOT).stream().map(it -> ROOT.relativize(it).toString()).toList();
     shipped =
         new ClassFileImporter()
             .importPaths(modules.stream().map(it -> ROOT.resolve(it + "/target/classes")).toList());

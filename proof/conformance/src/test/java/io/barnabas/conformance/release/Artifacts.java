@@ -24,7 +24,7 @@ import org.xml.sax.SAXException;
 /**
  * The Maven artifacts that applications may depend on.
  *
- * @param contents for each artifact, its class names and the Barnabas artifacts that it exposes
+ * @param contents for each artifact, its public types and the Barnabas artifacts that it exposes
  *     transitively
  */
 record Artifacts(Map<String, Set<String>> contents) {
@@ -37,7 +37,7 @@ record Artifacts(Map<String, Set<String>> contents) {
           + " and (not(scope) or scope='compile')]/artifactId";
 
   static List<Path> modules(Path checkout) throws IOException {
-    List<Path> modules = new ArrayList<>(List.of(checkout.resolve("proof/simulated-environment")));
+    List<Path> modules = new ArrayList<>();
     for (String layer : FOLDERS) {
       try (Stream<Path> folders = Files.list(checkout.resolve(layer))) {
         folders.sorted().forEach(modules::add);
@@ -53,15 +53,20 @@ record Artifacts(Map<String, Set<String>> contents) {
     }
   }
 
-  static Artifacts of(Path builtCheckout) throws IOException {
+  static String className(Path module, Path classFile) {
+    String name = module.resolve("target/classes").relativize(classFile).toString();
+    return name.replaceFirst("\\.class$", "").replace('/', '.');
+  }
+
+  static Artifacts of(Path builtCheckout, PublicTypes types) throws IOException {
     Map<String, Set<String>> contents = new TreeMap<>();
     XPath path = XPathFactory.newDefaultInstance().newXPath();
     for (Path module : modules(builtCheckout)) {
       Set<String> names = new TreeSet<>();
-      for (Path file : classFiles(module)) {
-        String name = module.resolve("target/classes").relativize(file).toString();
-        names.add(name.replaceFirst("\\.class$", "").replace('/', '.'));
-      }
+      classFiles(module).stream()
+          .map(it -> className(module, it))
+          .filter(types::contains)
+          .forEach(names::add);
       try {
         Document pom =
             DocumentBuilderFactory.newDefaultInstance()

@@ -3,6 +3,7 @@ package io.barnabas.conformance.release;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.lang.classfile.AttributedElement;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassFile.ConstantPoolSharingOption;
@@ -16,70 +17,88 @@ import java.lang.reflect.AccessFlag;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
-import java.util.zip.Deflater;
-import java.util.zip.GZIPOutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Saves a release's signatures for {@link PublicApiTest}, so that CI need not compile old releases
- * or fetch their libraries.
+ * Saves the signatures of a build's public types for {@link PublicApiTest}, so that CI need not
+ * compile a release or fetch its libraries.
  */
-final class KeepApi {
-  /** The jar entry that holds the release's {@link Artifacts}. */
+record KeepApi(Path builtCheckout, PublicTypes types) {
+  /** The jar entry that holds the build's {@link Artifacts}. */
   static final String ARTIFACTS = "artifacts.txt";
 
-  private static final String INTERNAL = "Lio/barnabas/environment/Internal;";
   private static final int VISIBLE = ClassFile.ACC_PUBLIC | ClassFile.ACC_PROTECTED;
 
   private static final ClassTransform WITHOUT_CODE =
       ClassTransform.transformingMethods(MethodTransform.dropping(CodeModel.class::isInstance));
 
-  private static final ClassTransform SIGNATURES_ONLY =
-      ClassTransform.dropping(
-              element ->
-                  switch (element) {
-                    case FieldModel field -> (field.flags().flagsMask() & VISIBLE) == 0;
-                    case MethodModel method ->
-                        (method.flags().flagsMask() & VISIBLE) == 0
-                            || (isInternal(method) && !method.flags().has(AccessFlag.ABSTRACT));
-                    default -> false;
-                  })
-          .andThen(WITHOUT_CODE);
-
-  private KeepApi() {}
-
-  static Path ofRelease(Path builtCheckout, Path jarGz) throws IOException {
-    return write(builtCheckout, jarGz, SIGNATURES_ONLY);
+  Path ofRelease(Path jar) throws IOException {
+    ClassTransform promised =
+        ClassTransform.dropping(
+            element ->
+                switch (element) {
+                  case FieldModel field -> (field.flags().flagsMask() & VISIBLE) == 0;
+                  case MethodModel method ->
+                      !isPromised(method) || !types.missingFrom(signatureOf(method)).isEmpty();
+                  default -> false;
+                });
+    return write(jar, promised.andThen(WITHOUT_CODE));
   }
 
-  /**
-   * Also keeps internal methods, because a new abstract method breaks implementations even if it is
-   * internal.
-   */
-  static Path ofCandidate(Path builtCheckout, Path jarGz) throws IOException {
-    return write(builtCheckout, jarGz, WITHOUT_CODE);
+  /** Also keeps internal methods, because a new abstract method breaks implementations. */
+  Path ofCandidate(Path jar) throws IOException {
+    return write(jar, WITHOUT_CODE);
   }
 
-  private static Path write(Path builtCheckout, Path jarGz, ClassTransform kept)
-      throws IOException {
-    ClassFile classFiles = ClassFile.of(ConstantPoolSharingOption.NEW_POOL);
-    try (ZipOutputStream jar =
-        new ZipOutputStream(new GZIPOutputStream(Files.newOutputStream(jarGz)))) {
-      // Gzipping the whole jar gives a smaller file than compressing each entry.
-      jar.setLevel(Deflater.NO_COMPRESSION);
-      add(jar, ARTIFACTS, Artifacts.of(builtCheckout).text().getBytes(UTF_8));
-      for (Path module : Artifacts.modules(builtCheckout)) {
-        for (Path file : Artifacts.classFiles(module)) {
-          ClassModel type = classFiles.parse(file);
-          if (type.findAttribute(Attributes.enclosingMethod()).isEmpty()) {
-            String name = type.thisClass().asInternalName() + ".class";
-            add(jar, name, classFiles.transformClass(type, kept));
-          }
+  /** Returns a line for each use of an unlisted type in a signature that programs can see. */
+  List<String> leaks() throws IOException {
+    List<String> leaks = new ArrayList<>();
+    for (ClassModel type : classes()) {
+      if (type.flags().has(AccessFlag.PUBLIC)) {
+        Stream.of(
+                Stream.of(genericsOf(type)),
+                Stream.concat(type.superclass().stream(), type.interfaces().stream())
+                    .map(it -> it.asInternalName()),
+                type.fields().stream()
+                    .filter(it -> (it.flags().flagsMask() & VISIBLE) != 0)
+                    .map(it -> it.fieldName() + " " + it.fieldType() + genericsOf(it)),
+                type.methods().stream().filter(KeepApi::isPromised).map(KeepApi::signatureOf))
+            .flatMap(it -> it)
+            .filter(it -> !types.missingFrom(it).isEmpty())
+            .forEach(it -> leaks.add(type.thisClass().asInternalName() + " " + it));
+      }
+    }
+    return leaks;
+  }
+
+  /** The listed types and their nested types, without local and anonymous classes. */
+  List<ClassModel> classes() throws IOException {
+    List<ClassModel> classes = new ArrayList<>();
+    for (Path module : Artifacts.modules(builtCheckout)) {
+      for (Path file : Artifacts.classFiles(module)) {
+        if (types.contains(Artifacts.className(module, file))) {
+          classes.add(ClassFile.of().parse(file));
         }
       }
     }
-    return jarGz;
+    classes.removeIf(type -> type.findAttribute(Attributes.enclosingMethod()).isPresent());
+    return classes;
+  }
+
+  private Path write(Path file, ClassTransform kept) throws IOException {
+    ClassFile classFiles = ClassFile.of(ConstantPoolSharingOption.NEW_POOL);
+    try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(file))) {
+      add(jar, ARTIFACTS, Artifacts.of(builtCheckout, types).text().getBytes(UTF_8));
+      for (ClassModel type : classes()) {
+        String name = type.thisClass().asInternalName() + ".class";
+        add(jar, name, classFiles.transformClass(type, kept));
+      }
+    }
+    return file;
   }
 
   private static void add(ZipOutputStream jar, String name, byte[] bytes) throws IOException {
@@ -89,9 +108,20 @@ final class KeepApi {
     jar.write(bytes);
   }
 
-  private static boolean isInternal(MethodModel method) {
-    return method.findAttribute(Attributes.runtimeInvisibleAnnotations()).stream()
-        .flatMap(attribute -> attribute.annotations().stream())
-        .anyMatch(annotation -> annotation.className().equalsString(INTERNAL));
+  private static boolean isPromised(MethodModel method) {
+    boolean isInternal =
+        method.findAttribute(Attributes.runtimeInvisibleAnnotations()).stream()
+            .flatMap(attribute -> attribute.annotations().stream())
+            .anyMatch(annotation -> annotation.classSymbol().displayName().equals("Internal"));
+    return (method.flags().flagsMask() & VISIBLE) != 0
+        && (!isInternal || method.flags().has(AccessFlag.ABSTRACT));
+  }
+
+  private static String signatureOf(MethodModel method) {
+    return method.methodName().stringValue() + method.methodType() + genericsOf(method);
+  }
+
+  private static String genericsOf(AttributedElement element) {
+    return element.findAttribute(Attributes.signature()).map(it -> " " + it.signature()).orElse("");
   }
 }

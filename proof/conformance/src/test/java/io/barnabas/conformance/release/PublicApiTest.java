@@ -5,86 +5,75 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares the shipped modules and the simulated environment with the signatures of each release.
- * {@code -Dapi.record=COMMIT} saves this build's signatures as a new release.
+ * Checks the Java types that docs/public-api.md lists. {@code -Dapi.record=COMMIT} saves this
+ * build's signatures as those of the latest release.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PublicApiTest {
   private static final Path ROOT = Path.of("../..");
   private static final Path RELEASED = Path.of("src/test/resources/released");
 
-  /**
-   * Where new public types are allowed: the client library, protocol messages, the simulated
-   * environment, and the {@code Internal} annotation.
-   */
-  private static final Pattern PUBLIC_SURFACE =
-      Pattern.compile(
-          "io\\.barnabas\\.(client|adapter|test|protocol\\.message|environment\\.simulated)\\..*|io\\.barnabas\\.environment\\.Internal");
+  private PublicTypes types;
+  private KeepApi api;
 
-  private final Map<String, ApiComparison> byRelease = new TreeMap<>();
+  @BeforeEach
+  void readTheList() throws IOException {
+    types = PublicTypes.of(ROOT.resolve("docs/public-api.md"));
+    api = new KeepApi(ROOT, types);
+  }
 
-  @BeforeAll
-  void compareWithEachRelease(@TempDir Path folder) throws IOException {
+  @Test
+  void programsOfThePreviousReleaseStillCompileAndLink(@TempDir Path folder) throws IOException {
+    Path released = RELEASED.resolve("api-" + PreviousRelease.name() + ".jar");
     String commit = System.getProperty("api.record");
     if (commit != null) {
-      assertThat(commit).as("the commit's first eight characters").matches("[0-9a-f]{8}");
-      assertThat(RELEASED.resolve("api-" + commit + ".jar.gz")).doesNotExist();
-      KeepApi.ofRelease(ROOT, RELEASED.resolve("api-" + commit + ".jar.gz"));
+      assertThat(commit).as("see build/previous-release").isEqualTo(PreviousRelease.name());
+      assertThat(released).doesNotExist();
+      api.ofRelease(released);
     }
-    Path current = KeepApi.ofCandidate(ROOT, folder.resolve("current.jar.gz"));
-    try (var files = Files.newDirectoryStream(RELEASED, "api-*.jar.gz")) {
-      for (Path kept : files) {
-        String release = kept.getFileName().toString().replaceAll("api-|\\.jar\\.gz", "");
-        byRelease.put(release, ApiComparison.of(kept, current, folder));
-      }
+
+    assertThat(ApiComparison.of(released, api.ofCandidate(folder.resolve("current.jar"))).breaks())
+        .as("see \"Keeping the public API\" in CONTRIBUTING.md")
+        .isEmpty();
+  }
+
+  @Test
+  void everyListedTypeExists() throws IOException {
+    assertThat(api.classes())
+        .map(it -> it.thisClass().asInternalName().replace('/', '.'))
+        .containsAll(types.names());
+  }
+
+  @Test
+  void signaturesNameOnlyListedTypes() throws IOException {
+    assertThat(api.leaks()).as("list the type, or mark the method @Internal").isEmpty();
+  }
+
+  @Test
+  void theExamplesAndTheUsersPagesShowOnlyListedTypes() throws IOException {
+    List<Path> shown;
+    try (Stream<Path> examples = Files.walk(ROOT.resolve("examples"));
+        Stream<Path> pages = Files.walk(ROOT.resolve("docs"))) {
+      shown =
+          Stream.concat(examples, pages)
+              .filter(it -> it.toString().matches(".*\\.(java|md)"))
+              .filter(it -> !it.toString().matches(".*/(target|internals|decisions)/.*"))
+              .toList();
     }
-  }
 
-  @Test
-  void thePreviousReleaseIsKept() throws IOException {
-    assertThat(byRelease).containsKeys(PreviousRelease.FIRST, PreviousRelease.name());
-  }
-
-  @Test
-  void programsOfEveryReleaseStillCompileAndLink() throws IOException {
-    List<String> breaks = new ArrayList<>();
-    byRelease.forEach(
-        (release, it) -> it.breaks().forEach(line -> breaks.add(release + " " + line)));
-    List<String> known =
-        Files.readAllLines(RELEASED.resolve("known-breaks.txt")).stream()
-            .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-            .toList();
-
-    assertThat(known)
-        .as("later releases get no exceptions")
-        .allMatch(it -> it.matches("(105020b3|0b32389a) .*"));
-    assertThat(breaks.stream().filter(it -> !known.contains(it)))
-        .as("keep what was released; see \"Keeping the public API\" in CONTRIBUTING.md")
-        .isEmpty();
-    assertThat(known.stream().filter(it -> !breaks.contains(it)))
-        .as("these are mended, so remove them from known-breaks.txt")
-        .isEmpty();
-  }
-
-  @Test
-  void newServerTypesArePackagePrivateOrInternal() {
-    List<List<String>> added =
-        byRelease.values().stream().map(ApiComparison::addedPromises).toList();
-    assertThat(added.getFirst())
-        .filteredOn(name -> added.stream().allMatch(it -> it.contains(name)))
-        .filteredOn(name -> !PUBLIC_SURFACE.matcher(name).matches())
-        .as("make these package-private, or mark them or their package @Internal")
-        .isEmpty();
+    assertThat(shown).hasSizeGreaterThan(50);
+    for (Path file : shown) {
+      // A name in a string is no use of the type.
+      String text = Files.readString(file).replaceAll("\"io\\.barnabas\\.", "");
+      assertThat(types.missingFrom(text))
+          .as("%s", file)
+          .allMatch(it -> it.startsWith("io.barnabas.examples."));
+    }
   }
 }
