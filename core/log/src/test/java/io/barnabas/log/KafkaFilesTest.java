@@ -8,7 +8,6 @@ import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.ThreadShard;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.OffsetCheckpoint;
-import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.log.producer.ActiveProducer;
 import io.barnabas.log.producer.ProducerSnapshot;
@@ -62,7 +61,8 @@ class KafkaFilesTest {
     journal =
         onShard(
             () ->
-                Journal.open(shard, opened, JournalTerms.DEFAULT)
+                opened
+                    .openJournal(shard, JournalTerms.DEFAULT)
                     .thenApply(it -> ShardJournal.of(shard, it, new TailMemory(1 << 20))));
   }
 

@@ -135,7 +135,7 @@ public final class LogFixture {
     if (journalOwner != process) {
       journalOwner = process;
       directory = await(LogDirectory.open(shard(), DATA));
-      opened = await(Journal.open(shard(), directory, terms));
+      opened = await(directory.openJournal(shard(), terms));
       journal = ShardJournal.of(shard(), opened, new TailMemory(tailBytes));
     }
     return journal;

@@ -71,7 +71,7 @@ public final class LifeJournal {
     JournalTerms terms =
         new JournalTerms(FILE_BYTES, fileCount, BYPASS_BYTES[pieceBlocks % BYPASS_BYTES.length]);
     watch.when(
-        Journal.open(shard, in, terms),
+        in.openJournal(shard, terms),
         (opened, _) -> {
           if (opened == null) {
             shard.timers().schedule(RETRY_MS, () -> openJournal(in, onOpened));

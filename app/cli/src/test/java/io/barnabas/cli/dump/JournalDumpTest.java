@@ -59,7 +59,7 @@ class JournalDumpTest {
   private CompletionStage<Journal> openJournal(ThreadShard shard) {
     return LogDirectory.open(shard, folder)
         .thenCompose(directory -> directory.close().thenApply(_ -> directory))
-        .thenCompose(directory -> Journal.open(shard, directory, new JournalTerms(1 << 20, 2)));
+        .thenCompose(directory -> directory.openJournal(shard, new JournalTerms(1 << 20, 2)));
   }
 
   private static <T> T on(ThreadShard shard, Supplier<CompletionStage<T>> work) {

@@ -10,7 +10,6 @@ import io.barnabas.environment.real.ThreadShard;
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.PartitionMetadata;
-import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalKey;
 import io.barnabas.log.journal.JournalSpan;
 import io.barnabas.log.journal.JournalTerms;
@@ -103,7 +102,7 @@ class OddFoldersTest {
       CompletableFuture.supplyAsync(() -> LogDirectory.open(shard, data), shard)
           .thenCompose(opening -> opening)
           .thenCompose(directory -> directory.close().thenApply(_ -> directory))
-          .thenComposeAsync(it -> Journal.open(shard, it, new JournalTerms(1 << 20, 2)), shard)
+          .thenComposeAsync(it -> it.openJournal(shard, new JournalTerms(1 << 20, 2)), shard)
           .thenComposeAsync(it -> it.append(shard, key, span, batches), shard)
           .join();
     }

@@ -137,7 +137,15 @@ public final class ClusterMember {
     this.directories =
         new DirectoryReports(
             home, config, controller, logDirs, local.logDirWatch(), local.partitions().faults());
-    this.slowDisks = new SlowDisks(config, home, network.toBrokers(), logDirs, local);
+    this.slowDisks =
+        new SlowDisks(
+            config,
+            home,
+            network.toBrokers(),
+            logDirs,
+            local.logDirWatch(),
+            local.partitions(),
+            local.image());
     directories.include(slowDisks);
   }
 

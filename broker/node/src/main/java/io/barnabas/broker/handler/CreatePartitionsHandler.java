@@ -39,7 +39,9 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
     call.answer(
         call.quotas()
             .change(
-                call,
+                call.shard(),
+                call.info().requester(),
+                call.info().clientId(),
                 topics.allowed(),
                 topic ->
                     Math.max(

@@ -50,7 +50,9 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
     call.answer(
         call.quotas()
             .change(
-                call,
+                call.shard(),
+                call.info().requester(),
+                call.info().clientId(),
                 topics.allowed(),
                 CreateTopicsHandler::partitions,
                 call.version() >= FIRST_STRICT_VERSION)

@@ -47,7 +47,9 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
     call.answer(
         call.quotas()
             .change(
-                call,
+                call.shard(),
+                call.info().requester(),
+                call.info().clientId(),
                 topics.allowed(),
                 topic -> call.quotas().partitionsOf(topic.name(), topic.topicId()),
                 call.version() >= FIRST_STRICT_VERSION)

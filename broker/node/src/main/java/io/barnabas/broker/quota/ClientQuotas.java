@@ -1,6 +1,5 @@
 package io.barnabas.broker.quota;
 
-import io.barnabas.broker.request.Call;
 import io.barnabas.config.acl.Requester;
 import io.barnabas.config.quota.QuotaKey;
 import io.barnabas.config.quota.QuotaLimit;
@@ -106,14 +105,19 @@ public final class ClientQuotas {
    * @param isStrict whether they may be refused
    */
   public <T> CompletionStage<Limited<T>> change(
-      Call<?> call, List<T> changes, ToIntFunction<T> partitions, boolean isStrict) {
-    QuotaLimit limit = limit(QuotaKey.MUTATIONS, call.info().requester(), call.info().clientId());
+      Shard asker,
+      Requester requester,
+      String clientId,
+      List<T> changes,
+      ToIntFunction<T> partitions,
+      boolean isStrict) {
+    QuotaLimit limit = limit(QuotaKey.MUTATIONS, requester, clientId);
     if (limit == null) {
       return CompletableFuture.completedStage(new Limited<>(changes, List.of(), 0));
     }
     ShardMeters owner = ownerOf(limit);
     return Stages.ask(
-        call.shard(),
+        asker,
         owner.shard(),
         () -> CompletableFuture.completedStage(owner.change(limit, changes, partitions, isStrict)));
   }

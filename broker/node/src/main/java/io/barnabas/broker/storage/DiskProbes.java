@@ -1,6 +1,6 @@
 package io.barnabas.broker.storage;
 
-import io.barnabas.broker.cluster.LocalPartitions;
+import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Tasks;
@@ -33,7 +33,8 @@ final class DiskProbes implements SyncTimes.Source {
   private static final long RECENT_MS = 10_000;
 
   private final Shard home;
-  private final LocalPartitions local;
+  private final LogDirWatch logDirWatch;
+  private final Partitions partitions;
   private final long diskTimeoutMs;
   private final Predicate<Path> isSlow;
   private final Tasks tasks;
@@ -45,9 +46,15 @@ final class DiskProbes implements SyncTimes.Source {
   /**
    * @param isSlow whether a directory has been slow for a while
    */
-  DiskProbes(Shard home, LocalPartitions local, long diskTimeoutMs, Predicate<Path> isSlow) {
+  DiskProbes(
+      Shard home,
+      LogDirWatch logDirWatch,
+      Partitions partitions,
+      long diskTimeoutMs,
+      Predicate<Path> isSlow) {
     this.home = home;
-    this.local = local;
+    this.logDirWatch = logDirWatch;
+    this.partitions = partitions;
     this.diskTimeoutMs = diskTimeoutMs;
     this.isSlow = isSlow;
     tasks = new Tasks(home);
@@ -81,7 +88,7 @@ final class DiskProbes implements SyncTimes.Source {
   /** Skips a failed directory, because it may be the bare mount point of a missing disk. */
   CompletionStage<?> start(Path directory) {
     Probed it = directories.get(directory);
-    return it != null && !tasks.isClosed() && local.logDirWatch().isUsable(directory)
+    return it != null && !tasks.isClosed() && logDirWatch.isUsable(directory)
         ? it.probe().start()
         : Stages.done();
   }
@@ -140,7 +147,7 @@ final class DiskProbes implements SyncTimes.Source {
     return it.probe().hasEndedWithin(MIN_PAUSE_MS + 2 * CALM_SYNC_MS)
         && it.probe().syncMs() <= CALM_SYNC_MS
         && !hadSlowWrite(it, CALM_MS)
-        && local.logDirWatch().isUsable(it.path());
+        && logDirWatch.isUsable(it.path());
   }
 
   private List<SyncTimes.Directory> statuses() {
@@ -152,7 +159,7 @@ final class DiskProbes implements SyncTimes.Source {
    */
   private SyncTimes.Directory status(Probed it) {
     boolean hangs =
-        local.partitions().faults().isHung(it.path()) || it.probe().runningMs() >= diskTimeoutMs;
+        partitions.faults().isHung(it.path()) || it.probe().runningMs() >= diskTimeoutMs;
     return new SyncTimes.Directory(
         it.id().toString(),
         Math.max(it.probe().syncMs(), hangs ? diskTimeoutMs : 0),

@@ -41,7 +41,8 @@ public final class Journals {
    */
   CompletionStage<Void> open(LogDirectory directory) {
     Path path = directory.path();
-    return Journal.open(shard, directory, terms)
+    return directory
+        .openJournal(shard, terms)
         .thenAccept(journal -> byDirectory.put(path, journal))
         .exceptionallyCompose(
             recovery(failure -> CompletableFuture.failedStage(failure(path, failure))));

@@ -73,7 +73,8 @@ public final class OfflineRecovery {
         .thenCompose(
             directory -> {
               CompletionStage<DataLoss> recovered =
-                  Journal.open(shard, directory, terms)
+                  directory
+                      .openJournal(shard, terms)
                       .thenCompose(new OfflineRecovery(shard, directory, configs)::recover);
               return Stages.settled(recovered)
                   .thenCompose(_ -> directory.close())

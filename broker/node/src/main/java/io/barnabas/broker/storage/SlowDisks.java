@@ -3,8 +3,8 @@ package io.barnabas.broker.storage;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.barnabas.broker.cluster.LocalPartitions;
 import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.broker.partition.Partitions;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.DiskLoad;
 import io.barnabas.environment.DiskUse;
@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +73,9 @@ public final class SlowDisks {
 
   private final BrokerConfig config;
   private final Shard home;
-  private final LocalPartitions local;
+  private final LogDirWatch logDirWatch;
+  private final Partitions partitions;
+  private final Supplier<ClusterImage> image;
   private final Tasks tasks;
   private final Task checks;
   private final Task stallChecks;
@@ -97,25 +100,28 @@ public final class SlowDisks {
       Shard home,
       Transport transport,
       LogDirs logDirs,
-      LocalPartitions local) {
+      LogDirWatch logDirWatch,
+      Partitions partitions,
+      Supplier<ClusterImage> image) {
     this.config = config;
     this.home = home;
-    this.local = local;
+    this.logDirWatch = logDirWatch;
+    this.partitions = partitions;
+    this.image = image;
     this.tasks = new Tasks(home);
     this.checks = tasks.timer("slow disk check", this::check);
     this.stallChecks = tasks.timer("disk stall check", this::checkStalls);
-    this.probes = new DiskProbes(home, local, config.storage().diskTimeoutMs(), this::isSlow);
+    this.probes =
+        new DiskProbes(
+            home, logDirWatch, partitions, config.storage().diskTimeoutMs(), this::isSlow);
     this.peers =
         new PeerDisks(
-            home,
-            new OtherBrokers(config, List.of(home), transport, local.image()),
-            this::onPeerNews);
-    this.lateWrites = local.partitions().shards().stream().map(LateWrites::new).toList();
+            home, new OtherBrokers(config, List.of(home), transport, image), this::onPeerNews);
+    this.lateWrites = partitions.shards().stream().map(LateWrites::new).toList();
     stallCheckedNs = nowNs();
     stallAskedNs = nowNs();
     logDirs.follow(this::watch);
-    local
-        .partitions()
+    partitions
         .faults()
         .measureSyncsBy(probes, it -> onSlowWrite(it, config.storage().diskTimeoutMs()));
   }
@@ -186,7 +192,7 @@ public final class SlowDisks {
   }
 
   private void onProbed(Watched it) {
-    if (!local.partitions().faults().isHung(it.path())) {
+    if (!partitions.faults().isHung(it.path())) {
       changeStall(it, DiskStall::end);
     }
   }
@@ -209,7 +215,7 @@ public final class SlowDisks {
       if (passedMs >= EarlyVerdict.LATE_JUDGE_MS) {
         it.stall().onJudgeInDoubt();
       }
-      boolean isHung = local.partitions().faults().isHung(it.path());
+      boolean isHung = partitions.faults().isHung(it.path());
       long ms = Math.clamp(passedMs, 1, 2 * STALL_CHECK_MS);
       changeStall(
           it,
@@ -253,7 +259,7 @@ public final class SlowDisks {
   /** Begins behind this broker's id, so that the brokers' samples differ. */
   private void askPeers(int count) {
     int self = config.nodeId();
-    local.image().get().brokers().values().stream()
+    image.get().brokers().values().stream()
         .filter(it -> it.id() != self && it.isInService())
         .map(BrokerRegistration::id)
         .sorted(Comparator.<Integer, Boolean>comparing(id -> id < self).thenComparing(id -> id))
@@ -272,7 +278,7 @@ public final class SlowDisks {
         !it.speed().isSlow()
             && bytesPerSecond(it.path(), InSyncChanges.isSlow(syncMs) ? CATCHING_UP : OWN_WORK)
                 > CATCH_UP_BYTES_PER_SECOND;
-    boolean isUsable = local.logDirWatch().isUsable(it.path());
+    boolean isUsable = logDirWatch.isUsable(it.path());
     it.speed().add(isUsable && !isOwnQueue ? syncMs : 0, peers.usualMs(), nowNs());
     changes += wasAvoided || it.speed().isAvoided() ? 1 : 0;
     if (it.speed().isInDoubt() || it.stall().ms() > 0) {
@@ -383,7 +389,7 @@ public final class SlowDisks {
    * metadata change is written to the slow disk.
    */
   void onDeposed(TopicPartition partition, int leaderEpoch, Remainder remainder) {
-    local.partitions().onDeposed(partition, leaderEpoch, remainder != Remainder.ONE);
+    partitions.onDeposed(partition, leaderEpoch, remainder != Remainder.ONE);
   }
 
   public void close() {

@@ -7,9 +7,9 @@ import io.barnabas.environment.Volume;
 import io.barnabas.log.LocalTier;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.DirectorySummary;
-import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.directory.KafkaBarrier;
 import io.barnabas.log.directory.PartitionFolder;
+import io.barnabas.log.journal.Journal;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.Tiering;
@@ -60,8 +60,7 @@ final class RollbackLogs {
   }
 
   private boolean hasJournal(Path directory) throws IOException {
-    return volume.list(directory).stream()
-        .anyMatch(it -> it.name().endsWith(DirectorySurvey.JOURNAL_SUFFIX));
+    return volume.list(directory).stream().anyMatch(it -> it.name().endsWith(Journal.FILE_SUFFIX));
   }
 
   List<Path> unfinishedMoves() {

@@ -6,6 +6,7 @@ import io.barnabas.log.LogException;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.integrity.EpochCheckpoint;
+import io.barnabas.log.journal.Journal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,7 +40,6 @@ record DirectoryContent(
     boolean ignoresCase,
     List<PartitionFolder> folders) {
   private static final Logger LOG = LoggerFactory.getLogger(DirectoryContent.class);
-  static final String LOCK_FILE = ".lock";
   static final String CLEAN_SHUTDOWN_FILE = ".kafka_cleanshutdown";
 
   /** Takes the directory, made where there is none, for this process, and reads it. Blocking. */
@@ -57,7 +57,7 @@ record DirectoryContent(
 
   private static Closeable lock(Volume volume, Path path) throws IOException {
     try {
-      return volume.lock(path.resolve(LOCK_FILE));
+      return volume.lock(path.resolve(FolderOwner.LOCK_FILE));
     } catch (FileLockedException e) {
       throw new LogException.StorageFailure(
           path + " is in use by another broker: stop that one, or change log.dirs", e);
@@ -166,8 +166,8 @@ record DirectoryContent(
   /** Whether a name in a directory shows that a broker has run on it. */
   static boolean isBrokersFile(String name) {
     return name.matches(".+-\\d+") // the folder of a partition or of the metadata log
-        || name.endsWith(DirectorySurvey.JOURNAL_SUFFIX)
-        || name.equals(DirectorySurvey.JOURNAL_CHECKPOINT)
+        || name.endsWith(Journal.FILE_SUFFIX)
+        || name.equals(Journal.CHECKPOINT_FILE)
         || Arrays.stream(CheckpointFile.values()).anyMatch(it -> it.fileName().equals(name));
   }
 

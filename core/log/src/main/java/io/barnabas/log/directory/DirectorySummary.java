@@ -45,7 +45,7 @@ public record DirectorySummary(
 
   /** Without the file nobody has locked it, and none is to be left here. */
   private static void requireUnlocked(Volume volume, Path path) throws IOException {
-    Path file = path.resolve(DirectoryContent.LOCK_FILE);
+    Path file = path.resolve(FolderOwner.LOCK_FILE);
     if (!volume.exists(file)) {
       return;
     }

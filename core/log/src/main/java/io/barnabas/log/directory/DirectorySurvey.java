@@ -28,8 +28,6 @@ import java.util.stream.Stream;
 public final class DirectorySurvey {
   public static final int ANY_NODE = -1;
   public static final String METADATA_FOLDER = "__cluster_metadata-0";
-  public static final String JOURNAL_SUFFIX = ".journal";
-  public static final String JOURNAL_CHECKPOINT = "journal-checkpoint";
 
   /** An empty file that marks a folder formatted by a container, which counts as unformatted. */
   public static final String AUTO_FORMATTED = "auto-formatted";

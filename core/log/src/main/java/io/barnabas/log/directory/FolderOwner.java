@@ -18,6 +18,9 @@ import org.slf4j.LoggerFactory;
  * orders-0}. Blocking.
  */
 public record FolderOwner(Volume volume, LogIdentity log) {
+  /** The lock file of a log directory. */
+  static final String LOCK_FILE = ".lock";
+
   /** The log's path leads to another topic's folder. That folder is not corrupt. */
   public static final class ForeignFolderException extends IOException {
     private static final long serialVersionUID = 1L;
@@ -34,7 +37,7 @@ public record FolderOwner(Volume volume, LogIdentity log) {
 
   /** Whether file names ignore case in a log directory, which must have its lock file. */
   static boolean ignoresCase(Volume volume, Path directory) throws IOException {
-    return volume.exists(directory.resolve(DirectoryContent.LOCK_FILE.toUpperCase(Locale.ROOT)));
+    return volume.exists(directory.resolve(LOCK_FILE.toUpperCase(Locale.ROOT)));
   }
 
   /** Empty if the folder's topic id is missing, malformed or unreadable. */

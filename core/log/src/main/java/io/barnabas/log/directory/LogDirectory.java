@@ -11,6 +11,8 @@ import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.journal.Journal;
+import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.log.journal.StaleJournal;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
@@ -61,6 +63,12 @@ public final class LogDirectory {
     return lane.submit(volume -> DirectoryContent.open(volume, path))
         .thenApply(content -> new LogDirectory(path, lane, content))
         .exceptionallyCompose(recovery(e -> CompletableFuture.failedFuture(failure(path, e))));
+  }
+
+  /** Opens this directory's journal, and reads what an unclean shutdown has left. */
+  public CompletionStage<Journal> openJournal(Shard shard, JournalTerms terms) {
+    boolean isNeeded = !wasCleanShutdown() && !partitionFolders().isEmpty();
+    return Journal.open(shard, path(), terms, isNeeded, wasCleanShutdown());
   }
 
   private static LogException failure(Path path, Throwable error) {

@@ -6,7 +6,6 @@ import io.barnabas.environment.DiskScheduler;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.DataLoss;
-import io.barnabas.log.directory.LogDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -25,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * the same time becomes durable together. Files are made when there is something to put into them.
  */
 public final class Journal {
+  public static final String FILE_SUFFIX = ".journal";
+  public static final String CHECKPOINT_FILE = "journal-checkpoint";
+
   private final CommitLane<JournalRequest, Long> lane;
   private final CommitLane<SegmentRounds.Append, Optional<IOException>> rounds;
   private final JournalTerms terms;
@@ -58,12 +60,12 @@ public final class Journal {
   /**
    * Opens the journal of a log directory, and reads what an unclean shutdown has left. Fails with
    * {@link java.io.IOException}.
+   *
+   * @param isNeeded whether partitions depend on the journal, so that its absence is a loss
+   * @param isStale whether the last shutdown was clean, so that the segments have all its records
    */
   public static CompletionStage<Journal> open(
-      Shard shard, LogDirectory directory, JournalTerms terms) {
-    boolean isNeeded = !directory.wasCleanShutdown() && !directory.partitionFolders().isEmpty();
-    boolean isStale = directory.wasCleanShutdown();
-    Path folder = directory.path();
+      Shard shard, Path folder, JournalTerms terms, boolean isNeeded, boolean isStale) {
     record Opened(JournalTerms terms, int maxFiles, JournalRecovery found) {}
     return shard
         .disk()

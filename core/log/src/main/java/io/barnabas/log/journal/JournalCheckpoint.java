@@ -4,7 +4,6 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.DataLoss;
-import io.barnabas.log.directory.DirectorySurvey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * and a lower bound after a power cut.
  */
 final class JournalCheckpoint {
-  private static final String FILE_NAME = DirectorySurvey.JOURNAL_CHECKPOINT;
+  private static final String FILE_NAME = Journal.CHECKPOINT_FILE;
   private static final int UNSYNCED_AT = 512;
 
   private final Path folder;

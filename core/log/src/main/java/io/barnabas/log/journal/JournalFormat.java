@@ -1,7 +1,6 @@
 package io.barnabas.log.journal;
 
 import io.barnabas.environment.Volume;
-import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.protocol.primitive.Uuid;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The bytes of a journal file, as the package's page says. */
 final class JournalFormat {
-  static final String SUFFIX = DirectorySurvey.JOURNAL_SUFFIX;
+  static final String SUFFIX = Journal.FILE_SUFFIX;
   static final int BLOCK_BYTES = Volume.BLOCK_BYTES;
   static final int COMMIT_HEADER_BYTES = 32;
 

@@ -39,7 +39,7 @@ class FolderOwnerTest {
   void lockADirectoryThatIgnoresCase() throws IOException {
     volume.ignoreCase();
     volume.createDirectories(DATA);
-    volume.lock(DATA.resolve(DirectoryContent.LOCK_FILE)).close();
+    volume.lock(DATA.resolve(FolderOwner.LOCK_FILE)).close();
   }
 
   private void assertOnlyTheFirstHasAFolder() throws IOException {

@@ -41,7 +41,7 @@ class JournalTest {
   private Journal journal = open();
 
   private Journal open() {
-    return await(Journal.open(shard(), await(LogDirectory.open(shard(), DATA)), TERMS));
+    return await(await(LogDirectory.open(shard(), DATA)).openJournal(shard(), TERMS));
   }
 
   private Shard shard() {
@@ -439,7 +439,7 @@ class JournalTest {
     process.crash();
     process = world.start(volume, 1);
     journal =
-        await(Journal.open(shard(), await(LogDirectory.open(shard(), DATA)), JournalTerms.DEFAULT));
+        await(await(LogDirectory.open(shard(), DATA)).openJournal(shard(), JournalTerms.DEFAULT));
   }
 
   @Test

@@ -194,7 +194,7 @@ class JournaledLogTest {
   }
 
   private Journal open() {
-    return await(Journal.open(shard(), await(LogDirectory.open(shard(), DATA)), TERMS));
+    return await(await(LogDirectory.open(shard(), DATA)).openJournal(shard(), TERMS));
   }
 
   private void crash() {

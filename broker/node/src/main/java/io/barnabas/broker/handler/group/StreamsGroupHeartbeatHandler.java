@@ -129,7 +129,13 @@ public record StreamsGroupHeartbeatHandler(
     SortedMap<String, String> failures = new TreeMap<>();
     topics.refused().forEach(it -> failures.put(it.name(), "not authorized to create it"));
     return call.quotas()
-        .change(call, topics.allowed(), CreatableTopic::numPartitions, true)
+        .change(
+            call.shard(),
+            call.info().requester(),
+            call.info().clientId(),
+            topics.allowed(),
+            CreatableTopic::numPartitions,
+            true)
         .thenAccept(
             limited -> {
               limited.refused().forEach(it -> failures.put(it.name(), "the quota is exceeded"));
