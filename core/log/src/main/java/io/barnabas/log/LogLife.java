@@ -266,15 +266,13 @@ final class LogLife {
     StartPoint start =
         new StartPoint(state.logStartOffset(), recoveryPoint(), cleanedOffset(), false);
     LogLoader loader = new LogLoader(identity, start, state.config(), RecoveredLog.NOTHING);
-    return LogOpening.load(
-            lanes.write(),
-            volume -> new LogOpening.Opened(how.apply(loader).run(volume), loader.damage()))
+    return LogOpening.load(lanes.write(), how.apply(loader))
         .handle(outcome((loaded, error) -> onReloaded(before, loaded, error)))
         .thenCompose(stage -> stage);
   }
 
   private CompletionStage<Void> onReloaded(
-      LogParts before, LogOpening.@Nullable Opened loaded, @Nullable Throwable error) {
+      LogParts before, @Nullable LoadedLog loaded, @Nullable Throwable error) {
     if (loaded == null) {
       boolean wasTruncating = !(unavailable instanceof LogException.StorageFailure);
       unavailable = LogOpening.failure(error);
@@ -285,7 +283,7 @@ final class LogLife {
     }
     LogState known = before.state();
     LogState state =
-        new LogState(known.shard(), identity, known.config(), loaded.log(), owner::integrityOf);
+        new LogState(known.shard(), identity, known.config(), loaded, owner::integrityOf);
     state.raiseHighWatermark(known.highWatermark());
     parts = partsOf(state, before.flusher().recoveryPoint());
     if (reopening != null) {
@@ -296,7 +294,7 @@ final class LogLife {
     }
     unavailable = null;
     Optional<Corruption> corruption =
-        loaded.damage().or(() -> lostEnd(known, state).map(Corruption.WholeLog::new));
+        loaded.corruption().or(() -> lostEnd(known, state).map(Corruption.WholeLog::new));
     corruption.ifPresent(owner::onCorruption);
     boolean endedEarlier =
         truncationOffset != Long.MAX_VALUE && state.logEndOffset() < truncationOffset;

@@ -5,7 +5,6 @@ import static io.barnabas.environment.task.Stages.recovery;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.ReserveFile;
-import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.journal.JournalSpill;
 import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.recovery.LoadedLog;
@@ -21,15 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class LogOpening {
   private LogOpening() {}
 
-  /** A log, and what is wrong with its files though it could be loaded. */
-  record Opened(LoadedLog log, Optional<Corruption> damage) {}
-
   /**
    * Fails with {@link LogException}.
    *
    * @param lane behind what is still being done to the files
    */
-  static CompletionStage<Opened> load(Lane lane, DiskWork<Opened> work) {
+  static CompletionStage<LoadedLog> load(Lane lane, DiskWork<LoadedLog> work) {
     return lane.submit(work)
         .exceptionallyCompose(recovery(e -> CompletableFuture.failedFuture(failure(e))));
   }
@@ -39,7 +35,7 @@ final class LogOpening {
    *
    * @param journaled changes if the journal compacts the log's entries, perhaps during the attempt
    */
-  static DiskWork<Opened> of(
+  static DiskWork<LoadedLog> of(
       LogIdentity identity, StartPoint start, LogConfig config, Supplier<RecoveredLog> journaled) {
     return volume -> {
       while (true) {
@@ -55,7 +51,7 @@ final class LogOpening {
     };
   }
 
-  private static DiskWork<Opened> of(
+  private static DiskWork<LoadedLog> of(
       LogIdentity identity, StartPoint start, LogConfig config, RecoveredLog journaled) {
     return disk -> {
       try (ListedFolder volume = new ListedFolder(disk, identity.folder())) {
@@ -72,7 +68,7 @@ final class LogOpening {
         if (spilled.isPresent()) {
           spill.delete();
         }
-        return new Opened(loaded, loader.damage());
+        return loaded;
       }
     };
   }

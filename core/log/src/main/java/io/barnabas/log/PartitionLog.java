@@ -91,8 +91,8 @@ public final class PartitionLog {
         .thenApply(
             loaded -> {
               PartitionLog opened =
-                  new PartitionLog(shard, identity, config, loaded.log(), start, listener, journal);
-              loaded.damage().ifPresent(opened.new LifeOwner()::onCorruption);
+                  new PartitionLog(shard, identity, config, loaded, start, listener, journal);
+              loaded.corruption().ifPresent(opened.new LifeOwner()::onCorruption);
               opened.life.noteRecovered(content);
               boolean wasSynced = !content.isCut() || config.flush().journaled();
               opened.flushedBeforeOpening = wasSynced ? content.flushedOffset() : 0;

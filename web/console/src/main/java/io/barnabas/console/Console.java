@@ -5,8 +5,8 @@ import io.barnabas.console.login.LoginConfig;
 import io.barnabas.console.login.Logins;
 import io.barnabas.console.remote.ClusterAddress;
 import io.barnabas.console.web.Answer;
-import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
+import io.barnabas.console.web.Visitor;
 import io.barnabas.console.web.WebServer;
 import io.barnabas.http.Site;
 import io.barnabas.observability.status.ConsoleHost;
@@ -58,7 +58,7 @@ public final class Console implements AutoCloseable {
     boolean isPublic = site.isBehindProxy() && probes.hasOwnPort();
     return console.serve(
         console
-            .routesOf(probes, it -> isPublic || !it.isDirectScrape())
+            .routesOf(probes, it -> isPublic || it.isRelayed())
             .get("/api/cluster", _ -> Answer.json(new ClusterName(broker.cluster().clusterId()))));
   }
 
@@ -67,7 +67,7 @@ public final class Console implements AutoCloseable {
     return routesOf(probes, _ -> false);
   }
 
-  private Routes routesOf(Probes probes, Predicate<Request> isOutside) {
+  private Routes routesOf(Probes probes, Predicate<Visitor> isOutside) {
     return probes.routes(logins, own.orElseThrow().watch()::groups, isOutside);
   }
 

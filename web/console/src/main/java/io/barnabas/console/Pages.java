@@ -127,7 +127,7 @@ final class Pages {
     return routes.guarded(managed::guard).guarded(new Permissions(audit)::guard);
   }
 
-  private BrokerAddresses.Page brokers(ClusterState state) {
+  private BrokerPage brokers(ClusterState state) {
     BrokerPage page =
         watch
             .health()

@@ -4,8 +4,8 @@ import io.barnabas.console.access.Sight;
 import io.barnabas.console.login.Administrator;
 import io.barnabas.console.login.Logins;
 import io.barnabas.console.web.Answer;
-import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
+import io.barnabas.console.web.Visitor;
 import io.barnabas.observability.export.PrometheusText;
 import io.barnabas.observability.group.GroupLag;
 import io.barnabas.observability.status.ObservedBroker;
@@ -54,7 +54,7 @@ public record Probes(
         _ -> false);
   }
 
-  Routes routes(Logins logins, Supplier<List<GroupLag>> groups, Predicate<Request> isOutside) {
+  Routes routes(Logins logins, Supplier<List<GroupLag>> groups, Predicate<Visitor> isOutside) {
     return new Routes()
         .get(
             "/metrics",

@@ -19,6 +19,7 @@ import io.barnabas.console.topic.TieredTopicPage;
 import io.barnabas.console.topic.TopicChanges;
 import io.barnabas.console.topic.TopicPage;
 import io.barnabas.console.topic.TopicProducer;
+import io.barnabas.console.topic.TopicRow;
 import io.barnabas.console.topic.TopicTable;
 import io.barnabas.console.topic.ValidationPage;
 import io.barnabas.console.web.Answer;
@@ -57,7 +58,7 @@ final class TopicRoutes {
 
   /** A topic's totals, and a page of its partitions. */
   record Page(
-      TopicTable.Row topic,
+      TopicRow topic,
       String scheduleTarget,
       @Nullable Long remoteBytes,
       List<TopicPage.Setting> settings,
@@ -145,8 +146,7 @@ final class TopicRoutes {
 
   private Listing listing(Request request) {
     TopicTable table = TopicTable.of(seenCluster(request), traffic::messagesPerSecond, request);
-    return new Listing(
-        table, schedules.of(table.rows().stream().map(it -> it.topic().name()).toList()));
+    return new Listing(table, schedules.of(table.rows().stream().map(TopicRow::name).toList()));
   }
 
   /** New config values. A null value resets the config to its default. */
@@ -184,7 +184,7 @@ final class TopicRoutes {
         page.partitions().stream()
             .map(it -> new Partition(it, remote.isEmpty() ? null : remote.get(it.partition())));
     return new Page(
-        TopicTable.Row.of(page.topic(), page.partitions()),
+        page.topic(),
         scheduleTarget,
         remote.stream().reduce((sum, it) -> sum < 0 || it < 0 ? -1 : sum + it).orElse(null),
         request.flag("settings") ? page.settings() : List.of(),

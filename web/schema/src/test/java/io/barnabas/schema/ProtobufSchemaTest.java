@@ -43,7 +43,8 @@ class ProtobufSchemaTest {
     ProtobufSchema compiled = resource(name + ".base64");
     var printed = (ProtobufSchema) SchemaParser.parse(compiled.canonical(), protobuf);
     var uncounted =
-        new SchemaText(SchemaType.PROTOBUF, printed.file().asNormalizingWriterCounts(), List.of());
+        new SchemaText(
+            SchemaType.PROTOBUF, printed.file().asNormalizingWriterCounts(true), List.of());
     assertThat(SchemaParser.parse(uncounted, protobuf).normalized()).isEqualTo(text.normalized());
     // The two forms of shop differ: only the descriptor declares map entries, and shop has messages
     // after them.

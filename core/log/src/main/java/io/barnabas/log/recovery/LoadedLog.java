@@ -1,6 +1,7 @@
 package io.barnabas.log.recovery;
 
 import io.barnabas.log.LeaderEpochs;
+import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.producer.ProducerStates;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentIndex;
@@ -24,4 +25,4 @@ public record LoadedLog(
     long logEndOffset,
     LeaderEpochs epochs,
     ProducerStates producers,
-    Optional<String> corruption) {}
+    Optional<Corruption> corruption) {}

@@ -47,7 +47,6 @@ public final class LogLoader {
   private final StartPoint start;
   private final LogConfig config;
   private final RecoveredLog journaled;
-  private Optional<Corruption> damage = Optional.empty();
 
   /**
    * @param journaled what only the journal may have of the log
@@ -245,7 +244,7 @@ public final class LogLoader {
     Optional<Corruption> finding =
         missing.isPresent() ? missing : recovery.corruption(start.cleanedOffset());
     transactions.finish(segments.loaded(), logEndOffset);
-    damage =
+    Optional<Corruption> corruption =
         finding.isPresent()
             ? finding
             : checkpoint.mismatch(epochs, segments.loaded(), logEndOffset);
@@ -257,12 +256,7 @@ public final class LogLoader {
         logEndOffset,
         epochs,
         producers,
-        damage.map(Corruption::text));
-  }
-
-  /** The {@link LoadedLog#corruption} of the last load, with its type. */
-  public Optional<Corruption> damage() {
-    return damage;
+        corruption);
   }
 
   /**

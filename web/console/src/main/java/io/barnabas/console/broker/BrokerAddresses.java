@@ -1,6 +1,5 @@
 package io.barnabas.console.broker;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.metadata.Node;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the address and rack of each broker, including dead brokers, which Metadata omits.
@@ -29,39 +27,18 @@ public final class BrokerAddresses {
   /** The last seen address and rack, kept only for the brokers on the latest page. */
   private final Map<Integer, Node> seen = new ConcurrentHashMap<>();
 
-  /** A {@link BrokerPage} whose rows include each broker's address and rack. */
-  public record Page(
-      List<Row> brokers,
-      int self,
-      BrokerPage.@Nullable OwnProcess process,
-      List<BrokerPage.Api> requests) {}
-
-  /**
-   * A broker with its address and rack.
-   *
-   * @param lastAddress the last known address, even if the broker is down; empty if unknown
-   */
-  public record Row(
-      @JsonUnwrapped BrokerPage.Row broker, String lastAddress, @Nullable String rack) {
-    static Row of(BrokerPage.Row broker, @Nullable Node node) {
-      return node == null
-          ? new Row(broker, broker.address(), null)
-          : new Row(broker, node.address().toString(), node.rack());
-    }
-  }
-
   public BrokerAddresses(Clients clients) {
     this.registered = new Recent<>(KEPT_MS, () -> registered(clients));
   }
 
   /** Adds the known addresses and racks to the page. */
-  public Page complete(BrokerPage page, Collection<Node> inMetadata) {
+  public BrokerPage complete(BrokerPage page, Collection<Node> inMetadata) {
     List<Integer> ids = page.brokers().stream().map(BrokerPage.Row::id).toList();
     List<Node> others = ids.size() > inMetadata.size() ? registered.get() : List.of();
     Stream.concat(others.stream(), inMetadata.stream()).forEach(node -> seen.put(node.id(), node));
     seen.keySet().retainAll(ids);
-    return new Page(
-        page.brokers().stream().map(row -> Row.of(row, seen.get(row.id()))).toList(),
+    return new BrokerPage(
+        page.brokers().stream().map(row -> row.at(seen.get(row.id()))).toList(),
         page.self(),
         page.process(),
         page.requests());

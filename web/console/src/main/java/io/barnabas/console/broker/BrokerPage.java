@@ -2,6 +2,7 @@ package io.barnabas.console.broker;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.client.admin.LogDir;
+import io.barnabas.client.metadata.Node;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.PartitionState;
 import io.barnabas.observability.BuildInfo;
@@ -35,6 +36,7 @@ public record BrokerPage(
    * @param address empty for one that is gone
    * @param leads partitions that it leads
    * @param lags replicas that are not in sync
+   * @param lastAddress the last known address, even if the broker is down; empty if unknown
    */
   public record Row(
       int id,
@@ -43,7 +45,24 @@ public record BrokerPage(
       int leads,
       int replicas,
       int lags,
-      List<Directory> directories) {}
+      List<Directory> directories,
+      String lastAddress,
+      @Nullable String rack) {
+    Row at(@Nullable Node node) {
+      return node == null
+          ? this
+          : new Row(
+              id,
+              address,
+              isController,
+              leads,
+              replicas,
+              lags,
+              directories,
+              node.address().toString(),
+              node.rack());
+    }
+  }
 
   /** A log directory. */
   public record Directory(
@@ -116,7 +135,9 @@ public record BrokerPage(
                 .count(),
         cluster.logDirs().getOrDefault(id, List.of()).stream()
             .map(BrokerPage::directoryOf)
-            .toList());
+            .toList(),
+        address,
+        null);
   }
 
   private static Stream<PartitionState> partitions(ClusterState cluster) {

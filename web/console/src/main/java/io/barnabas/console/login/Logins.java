@@ -133,9 +133,9 @@ public final class Logins implements Entrance {
    *
    * @param isOutside those who have to log in also where only the console has a password
    */
-  public Routes.Handler forPrograms(Routes.Handler page, Predicate<Request> isOutside) {
+  public Routes.Handler forPrograms(Routes.Handler page, Predicate<Visitor> isOutside) {
     return request -> {
-      Permit permit = permitOfProgram(request.visitor(), isOutside.test(request));
+      Permit permit = permitOfProgram(request.visitor(), isOutside.test(request.visitor()));
       return permit == null
           ? Answer.refusal(401, "send a user's name and password; Prometheus calls it basic_auth")
           : page.answer(

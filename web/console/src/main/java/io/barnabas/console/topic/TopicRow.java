@@ -7,6 +7,7 @@ import io.barnabas.console.cluster.TopicState;
  *
  * @param perSecond messages that came in a second, lately
  * @param uncounted partitions that are missing from messages and bytes
+ * @param replicationFactor the lowest replica count among its partitions; -1 if unknown
  */
 public record TopicRow(
     String name,
@@ -17,7 +18,8 @@ public record TopicRow(
     double perSecond,
     int underReplicated,
     int withoutLeader,
-    int uncounted) {
+    int uncounted,
+    int replicationFactor) {
 
   public static TopicRow of(TopicState topic, double perSecond) {
     return new TopicRow(
@@ -29,6 +31,7 @@ public record TopicRow(
         perSecond,
         topic.underReplicated(),
         topic.withoutLeader(),
-        topic.uncounted());
+        topic.uncounted(),
+        topic.partitions().stream().mapToInt(it -> it.replicas().size()).min().orElse(-1));
   }
 }

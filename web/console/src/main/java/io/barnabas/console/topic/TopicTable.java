@@ -1,9 +1,6 @@
 package io.barnabas.console.topic;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.console.cluster.ClusterState;
-import io.barnabas.console.cluster.PartitionState;
-import io.barnabas.console.cluster.TopicState;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Csv;
@@ -20,32 +17,16 @@ import java.util.stream.Stream;
  *
  * @param total the number of matches on all pages
  */
-public record TopicTable(long total, List<Row> rows) {
-  private static final Map<String, Comparator<Row>> COLUMNS =
+public record TopicTable(long total, List<TopicRow> rows) {
+  private static final Map<String, Comparator<TopicRow>> COLUMNS =
       Map.of(
-          "", Comparator.comparing(it -> it.topic().name()),
-          "name", Comparator.comparing(it -> it.topic().name()),
-          "partitions", Comparator.comparingInt(it -> it.topic().partitions()),
-          "replicationFactor", Comparator.comparingInt(Row::replicationFactor),
-          "messages", Comparator.comparingLong(it -> it.topic().messages()),
-          "bytes", Comparator.comparingLong(it -> it.topic().bytes()),
-          "perSecond", Comparator.comparingDouble(it -> it.topic().perSecond()));
-
-  /**
-   * One topic.
-   *
-   * @param replicationFactor the lowest replica count among its partitions; -1 if unknown
-   */
-  public record Row(@JsonUnwrapped TopicRow topic, int replicationFactor) {
-    static Row of(TopicState topic, double perSecond) {
-      return of(TopicRow.of(topic, perSecond), topic.partitions());
-    }
-
-    public static Row of(TopicRow topic, List<PartitionState> partitions) {
-      return new Row(
-          topic, partitions.stream().mapToInt(it -> it.replicas().size()).min().orElse(-1));
-    }
-  }
+          "", Comparator.comparing(TopicRow::name),
+          "name", Comparator.comparing(TopicRow::name),
+          "partitions", Comparator.comparingInt(TopicRow::partitions),
+          "replicationFactor", Comparator.comparingInt(TopicRow::replicationFactor),
+          "messages", Comparator.comparingLong(TopicRow::messages),
+          "bytes", Comparator.comparingLong(TopicRow::bytes),
+          "perSecond", Comparator.comparingDouble(TopicRow::perSecond));
 
   /**
    * Returns the requested page.
@@ -55,7 +36,7 @@ public record TopicTable(long total, List<Row> rows) {
    */
   public static TopicTable of(
       ClusterState cluster, ToDoubleFunction<String> perSecond, Request request) {
-    Paging.Page<Row> page = new Paging(request).page(matching(cluster, perSecond, request));
+    Paging.Page<TopicRow> page = new Paging(request).page(matching(cluster, perSecond, request));
     return new TopicTable(page.total(), page.rows());
   }
 
@@ -76,23 +57,23 @@ public record TopicTable(long total, List<Row> rows) {
             .map(
                 it ->
                     List.of(
-                        it.topic().name(),
-                        it.topic().partitions(),
-                        it.topic().uncounted() > 0 ? "unknown" : it.topic().messages(),
-                        it.topic().uncounted() > 0 ? "unknown" : it.topic().bytes(),
-                        it.topic().underReplicated(),
-                        it.topic().withoutLeader(),
+                        it.name(),
+                        it.partitions(),
+                        it.uncounted() > 0 ? "unknown" : it.messages(),
+                        it.uncounted() > 0 ? "unknown" : it.bytes(),
+                        it.underReplicated(),
+                        it.withoutLeader(),
                         it.replicationFactor())));
   }
 
-  private static Stream<Row> matching(
+  private static Stream<TopicRow> matching(
       ClusterState cluster, ToDoubleFunction<String> perSecond, Request request) {
     Paging paging = new Paging(request);
     boolean internal = request.flag("internal");
     return paging.sorted(
         cluster.topics().values().stream()
             .filter(topic -> (internal || !topic.internal()) && paging.matches(topic.name()))
-            .map(topic -> Row.of(topic, perSecond.applyAsDouble(topic.name()))),
+            .map(topic -> TopicRow.of(topic, perSecond.applyAsDouble(topic.name()))),
         COLUMNS);
   }
 }

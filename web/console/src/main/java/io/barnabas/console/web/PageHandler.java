@@ -137,7 +137,8 @@ final class PageHandler implements HttpServer.Handler {
         exchange.sender().address().getHostAddress(),
         exchange.sender().isLocal(),
         SessionCookie.in(exchange),
-        exchange.head().header("Authorization"));
+        exchange.head().header("Authorization"),
+        exchange.sender().isRelayed());
   }
 
   /** Converts a route's exceptions into error responses. */

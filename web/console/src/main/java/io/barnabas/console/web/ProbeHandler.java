@@ -100,7 +100,7 @@ final class ProbeHandler implements HttpServer.Handler {
             PageHandler.visitorOf(exchange),
             "",
             Permit.NOTHING,
-            exchange.sender().isRelayed() ? Map.of() : Map.of(Request.DIRECT, ""),
+            Map.of(),
             PageHandler.queryOf(exchange),
             ByteBuffer.allocate(0));
     return PageHandler.orRefusal(exchange.head(), () -> handler.answer(request));

@@ -21,9 +21,6 @@ public record Request(
     Map<String, String> names,
     Map<String, String> query,
     ByteBuffer body) {
-  /** Among the names. No part of a path is called so. */
-  static final String DIRECT = "/direct";
-
   /** A part of the path by its name in the route. */
   public String name(String name) {
     return Objects.requireNonNull(names.get(name), name);
@@ -78,10 +75,5 @@ public record Request(
       throw new BadRequestException("the request's body is not as expected: a value is null");
     }
     return body;
-  }
-
-  /** Whether it is a scrape that shows no proxy, and does not name the public host. */
-  public boolean isDirectScrape() {
-    return names.containsKey(DIRECT);
   }
 }

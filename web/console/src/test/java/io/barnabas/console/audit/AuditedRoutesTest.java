@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class AuditedRoutesTest {
   private static final Request REQUEST =
       new Request(
-          new Visitor("127.0.0.1", true, "", ""),
+          new Visitor("127.0.0.1", true, "", "", false),
           "ann",
           Permit.EVERYTHING,
           Map.of("topic", "orders"),

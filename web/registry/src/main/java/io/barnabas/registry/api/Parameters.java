@@ -10,8 +10,6 @@ import io.barnabas.registry.store.Submission;
 import io.barnabas.schema.QualifiedSubject;
 import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.SchemaText;
-import io.barnabas.schema.SchemaType;
-import io.barnabas.schema.protobuf.ProtobufParser;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -91,28 +89,18 @@ final class Parameters {
               && !body.path("schema").isContainerNode()
               && (body.hasNonNull("metadata") || body.hasNonNull("ruleSet"));
       return new Submission(
-          isContractOnly ? null : withReadableReferences(request, subject, textOf(request, body)),
+          isContractOnly
+              ? null
+              : withReadableReferences(request, subject, StoredJson.schemaText(body)),
           contract(body, "metadata"),
           contract(body, "ruleSet"),
           optionalNumber(body, "id"),
           optionalNumber(body, "version"),
-          request.flag("normalize"));
+          request.flag("normalize"),
+          request.header("User-Agent").filter(it -> it.contains("Java/")).isPresent());
     } catch (IllegalArgumentException e) {
       throw RegistryError.INVALID_SCHEMA.because("Invalid schema: " + e.getMessage());
     }
-  }
-
-  /**
-   * Gives a file name to Protobuf descriptors from non-Java clients, because the store assumes that
-   * an unnamed descriptor comes from the Java serializer.
-   */
-  private static SchemaText textOf(Request request, JsonNode body) {
-    SchemaText text = StoredJson.schemaText(body);
-    boolean isFromJava =
-        request.header("User-Agent").filter(it -> it.contains("Java/")).isPresent();
-    return text.type() == SchemaType.PROTOBUF && request.flag("normalize") && !isFromJava
-        ? new SchemaText(text.type(), ProtobufParser.withOwnName(text.schema()), text.references())
-        : text;
   }
 
   private static SchemaText withReadableReferences(

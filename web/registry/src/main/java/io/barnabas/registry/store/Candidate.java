@@ -70,7 +70,7 @@ final class Candidate {
         submission.normalize()
                 && submission.text() != null
                 && parse(pinned) instanceof ProtobufSchema proto
-            ? withSchema(pinned, proto.file().asNormalizingWriterCounts())
+            ? withSchema(pinned, proto.file().asNormalizingWriterCounts(submission.isFromJava()))
             : pinned;
     this.parsed = parse(sent);
     this.comparable = withReferencesAsSent(spelling(parsed));

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param metadata as in {@link SchemaContent}
  * @param id 0 to let the registry assign the id
  * @param version 0 to let the registry assign the version
+ * @param isFromJava whether a Java client sent it
  */
 public record Submission(
     @Nullable SchemaText text,
@@ -17,14 +18,15 @@ public record Submission(
     @Nullable String ruleSet,
     int id,
     int version,
-    boolean normalize) {
+    boolean normalize,
+    boolean isFromJava) {
 
   public static Submission of(SchemaText text) {
-    return new Submission(text, null, null, 0, 0, false);
+    return new Submission(text, null, null, 0, 0, false, false);
   }
 
   /** Drops the id and version, which lookups and compatibility checks ignore. */
   public Submission withoutNumbers() {
-    return new Submission(text, metadata, ruleSet, 0, 0, normalize);
+    return new Submission(text, metadata, ruleSet, 0, 0, normalize, isFromJava);
   }
 }

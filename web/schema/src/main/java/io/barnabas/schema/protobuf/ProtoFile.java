@@ -77,10 +77,12 @@ public final class ProtoFile {
   /**
    * A text whose message indexes match those of a client that requests normalization. In that case
    * the Java serializer skips declared map entries, while other clients send descriptors and count
-   * the entries. A descriptor with the default file name is assumed to come from Java.
+   * the entries. A Java client's descriptor with the default file name is taken for the
+   * serializer's.
    */
-  public String asNormalizingWriterCounts() {
-    boolean counts = ProtobufParser.isSerialized(text) && !ProtobufParser.hasDefaultName(text);
+  public String asNormalizingWriterCounts(boolean isFromJava) {
+    boolean counts =
+        ProtobufParser.isSerialized(text) && !(isFromJava && ProtobufParser.hasDefaultName(text));
     return entries.counted().isEmpty() || counts
         ? text
         : ProtoPrinter.normalized(descriptor, MapEntries.NONE);

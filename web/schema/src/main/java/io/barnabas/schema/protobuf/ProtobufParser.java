@@ -62,22 +62,6 @@ public final class ProtobufParser {
     return new ProtoFile(file, built.entries(), text, canonical, missing, heapBytes);
   }
 
-  /**
-   * Renames a serialized descriptor that has the default file name. Other input is returned
-   * unchanged.
-   */
-  public static String withOwnName(String text) {
-    try {
-      return isSerialized(text) && hasDefaultName(text)
-          ? Base64.getEncoder()
-              .encodeToString(
-                  deserialize(text).toBuilder().setName(NAME + ".proto").build().toByteArray())
-          : text;
-    } catch (InvalidSchemaException _) {
-      return text;
-    }
-  }
-
   static boolean hasDefaultName(String serialized) {
     try {
       return deserialize(serialized).getName().equals(NAME);

@@ -137,12 +137,6 @@ public final class ConsumerGroup extends EpochGroup<ConsumerMember, Assignment> 
     return epoch.get();
   }
 
-  /** Overridden, as {@link #target} is, since released programs link to this return type. */
-  @Override
-  public @Nullable ConsumerMember member(String memberId) {
-    return super.member(memberId);
-  }
-
   /** A view, in no particular order; not to be iterated over while the group changes. */
   public Collection<ConsumerMember> members() {
     return members.values();
@@ -151,11 +145,6 @@ public final class ConsumerGroup extends EpochGroup<ConsumerMember, Assignment> 
   /** The id of the member that has an instance id; null when none has. */
   public @Nullable String staticMember(String instanceId) {
     return staticMembers.get(instanceId);
-  }
-
-  @Override
-  public Assignment target(String memberId) {
-    return super.target(memberId);
   }
 
   /** Who has a partition, or has yet to give it up. */
