@@ -32,13 +32,9 @@ final class BatchIds {
     if (!headers.isIdInherited) {
       ofClaims = placement.with(ofClaims, key);
       if (++claimingRecords <= MAX_CLAIMS) {
-        claim(headers.hashedId(key));
-        headers.hashedIdAsSent(key).ifPresent(this::claim);
+        IdTable.Id id = headers.hashedId(key);
+        claims.add(new Uuid(id.high(), id.low()));
       }
     }
-  }
-
-  private void claim(IdTable.Id id) {
-    claims.add(new Uuid(id.high(), id.low()));
   }
 }

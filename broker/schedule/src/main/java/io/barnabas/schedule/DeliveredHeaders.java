@@ -26,11 +26,7 @@ final class DeliveredHeaders {
     return record.headers(MAX_HEADERS, 4 << 20);
   }
 
-  /**
-   * @param marksInherited false while a broker of 0.5.0 could lead, which would read a follow-up
-   *     differently
-   */
-  static List<RecordHeader> of(List<RecordHeader> stored, String source, boolean marksInherited) {
+  static List<RecordHeader> of(List<RecordHeader> stored, String source) {
     List<RecordHeader> headers = new ArrayList<>(stored.size() + OF_SOURCE.size());
     ByteBuffer time = null;
     ByteBuffer id = null;
@@ -41,10 +37,10 @@ final class DeliveredHeaders {
       time = header.key().equals(ScheduleHeaders.AT) ? header.value() : time;
       id = header.key().equals(ScheduleHeaders.ID) ? header.value() : id;
     }
-    if (marksInherited && time != null) {
+    if (time != null) {
       headers.add(new RecordHeader(ScheduleHeaders.SOURCE_AT, time.duplicate()));
     }
-    if (marksInherited && id != null) {
+    if (id != null) {
       headers.add(new RecordHeader(ScheduleHeaders.SOURCE_ID, id.duplicate()));
     }
     headers.add(new RecordHeader(ScheduleHeaders.SOURCE, ByteBuffer.wrap(source.getBytes(UTF_8))));

@@ -65,7 +65,6 @@ final class DeliveryRound {
   private final Route route;
   private final TopicImage target;
   private final int maxBatchBytes;
-  private final boolean isUpgraded;
   private final KeyPlacement placement;
   private final List<Entry> wanted;
   private final String sourcePrefix;
@@ -87,7 +86,6 @@ final class DeliveryRound {
     this.target = target.requireOpen(route);
     this.placement = placement;
     maxBatchBytes = target.maxBatchBytes();
-    isUpgraded = ScheduleContext.isUpgraded(target.image());
     this.wanted = wanted;
     sourcePrefix = route.source() + "@";
   }
@@ -165,7 +163,7 @@ final class DeliveryRound {
     Entry entry = wanted.get(next++);
     List<RecordHeader> headers =
         DeliveredHeaders.stored(record)
-            .map(it -> DeliveredHeaders.of(it, sourcePrefix + entry.offset(), isUpgraded))
+            .map(it -> DeliveredHeaders.of(it, sourcePrefix + entry.offset()))
             .orElse(null);
     if (headers == null) {
       refused.put(entry.offset(), DeliveredHeaders.TOO_MANY);

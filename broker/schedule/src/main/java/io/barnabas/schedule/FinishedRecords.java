@@ -1,10 +1,6 @@
 package io.barnabas.schedule;
 
-import io.barnabas.config.topic.ScheduleSettings;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.log.TopicPartition;
-import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.TopicLock;
 import io.barnabas.protocol.schedule.PendingRange;
@@ -73,11 +69,7 @@ final class FinishedRecords {
   void considerSummary(Runnable onBegun) {
     smallestBytes = Math.min(smallestBytes, leader.log().sizeBytes());
     long end = leader.log().lastStableOffset();
-    if (!hasRangeToWrite()
-        && !scan.isLoading()
-        && mayRemove()
-        && isWorthSummary(end)
-        && isSafeForEarlierRelease()) {
+    if (!hasRangeToWrite() && !scan.isLoading() && mayRemove() && isWorthSummary(end)) {
       Stages.runAfter(
           scan.reached(leader.log().highWatermark()),
           () -> {
@@ -87,19 +79,6 @@ final class FinishedRecords {
             onBegun.run();
           });
     }
-  }
-
-  /**
-   * A topic with topic-wide ids may be rolled back to 0.5.0, which ignores summaries. None of its
-   * replicas may miss a receipt.
-   */
-  private boolean isSafeForEarlierRelease() {
-    ClusterImage image = context.image().get();
-    TopicPartition name = leader.log().topicPartition();
-    PartitionImage partition = image.topics().findPartition(name.topic(), name.partition());
-    return ScheduleContext.isUpgraded(image)
-        && (ScheduleSettings.hasKeyedIds(context.configsOf(name.topic()))
-            || (partition != null && partition.isr().size() == partition.replicas().size()));
   }
 
   /** The log's size matters too, because the finished records may be few but large. */

@@ -61,8 +61,6 @@ final class HeaderReader {
   /** Without the encoding of the client's library. Valid until the next record. */
   @Nullable ByteBuffer id;
 
-  private @Nullable ByteBuffer idAsSent;
-
   /**
    * The id came with the headers of a delivered record, and so replaces nothing. A topic-wide id
    * always replaces.
@@ -73,7 +71,6 @@ final class HeaderReader {
 
   private final boolean hasKeyedIds;
   private final @Nullable ByteBuffer[] values = new ByteBuffer[NAMES.length];
-  private boolean hasDroppedInherited;
 
   /**
    * The header value last parsed into {@link #ms}. Cached because most records have the same value.
@@ -90,7 +87,9 @@ final class HeaderReader {
    */
   void read(RecordScanner record, long appendedMs) {
     record.lastHeaders(NAMES, values);
-    hasDroppedInherited = values[SOURCE] != null && dropInherited(record, appendedMs);
+    if (values[SOURCE] != null) {
+      dropInherited(record, appendedMs);
+    }
     Kind before = kind;
     ByteBuffer value = null;
     for (int at = 0; at < KINDS.size(); at++) {
@@ -111,8 +110,7 @@ final class HeaderReader {
     if (kind != before || !value.equals(parsed)) {
       parse(value);
     }
-    idAsSent = kind == Kind.CANCEL ? value : values[ID];
-    id = decodedId(idAsSent);
+    id = decodedId(kind == Kind.CANCEL ? value : values[ID]);
     if (id != null && !id.hasRemaining()) {
       throw new IllegalArgumentException("its schedule-id or schedule-cancel is empty");
     }
@@ -129,6 +127,7 @@ final class HeaderReader {
    * application's own, and stored records rely on its replacing.
    */
   private boolean hasSourceId() {
+    ByteBuffer idAsSent = values[ID];
     return id != null
         && idAsSent != null
         && (idAsSent.get(idAsSent.position()) == '{'
@@ -141,19 +140,18 @@ final class HeaderReader {
   }
 
   /**
-   * Lets a new instruction win over that of the delivered record, and returns whether there were
-   * two. 0.5.0 delivered records without a copy of their time. In doubt the delay wins, which is
-   * never early.
+   * Lets a new instruction win over that of the delivered record. Records that 0.5.0 delivered have
+   * no copy of their time. In doubt the delay wins, which is never early.
    */
-  private boolean dropInherited(RecordScanner record, long appendedMs) {
+  private void dropInherited(RecordScanner record, long appendedMs) {
     ByteBuffer time = values[AT];
     if (values[CANCEL] != null && (time != null || values[DELAY] != null)) {
       values[AT] = null;
       values[DELAY] = null;
-      return true;
+      return;
     }
     if (time == null || values[DELAY] == null) {
-      return false;
+      return;
     }
     ByteBuffer spent = values[SOURCE_AT];
     boolean isTimeInherited =
@@ -163,7 +161,6 @@ final class HeaderReader {
                 && !surroundSource(record, ScheduleHeaders.DELAY, ScheduleHeaders.AT)
             : timeMs(time) == timeMs(spent);
     values[isTimeInherited ? AT : DELAY] = null;
-    return true;
   }
 
   /**
@@ -203,16 +200,6 @@ final class HeaderReader {
     return new String(bytes, UTF_8);
   }
 
-  /** Whether a leader that runs 0.5.0 would read the record in the same way. */
-  boolean isPlain() {
-    ByteBuffer value = Objects.requireNonNull(parsed);
-    return !hasDroppedInherited
-        && !isIdInherited
-        && (!addsRecord()
-            || (!isBinaryLong(value)
-                && ScheduleHeaders.isPlain(textOf(value), kind == Kind.DELAY)));
-  }
-
   boolean addsRecord() {
     return kind == Kind.DELAY || kind == Kind.AT;
   }
@@ -220,13 +207,6 @@ final class HeaderReader {
   /** The record must have an id. */
   IdTable.Id hashedId(@Nullable ByteBuffer key) {
     return IdTable.Id.of(Objects.requireNonNull(id)).within(hasKeyedIds ? key : null);
-  }
-
-  /** The hash by which a leader that runs 0.6.0 knows the id, if that is another one. */
-  Optional<IdTable.Id> hashedIdAsSent(@Nullable ByteBuffer key) {
-    return idAsSent == null || idAsSent.equals(id)
-        ? Optional.empty()
-        : Optional.of(IdTable.Id.of(idAsSent).within(hasKeyedIds ? key : null));
   }
 
   /** The partition for which a receipt was written. Those of 0.5.0 name none. */

@@ -236,9 +236,6 @@ final class LogScan {
         headers.kind == HeaderReader.Kind.DELAY,
         headers.isIdInherited ? null : id);
     if (id != null) {
-      if (hasOtherPartitions) {
-        headers.hashedIdAsSent(key).ifPresent(it -> pending.alias(it, record.offset()));
-      }
       placement.noteIds(placement.with(placement.ofIds(), key));
       if (headers.isIdInherited) {
         pending.inherit(producer, record.offset(), id);

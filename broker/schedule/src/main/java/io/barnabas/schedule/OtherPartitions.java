@@ -180,7 +180,9 @@ final class OtherPartitions {
                 () ->
                     new RefusedException(
                         ErrorCode.LEADER_NOT_AVAILABLE,
-                        "partition " + partition + " is still reading its log"));
+                        "partition "
+                            + partition
+                            + " is still reading its log, or its leader runs Kafka"));
     note(partition, details.placement());
     known.set(partition);
     if (details.found().isEmpty()) {

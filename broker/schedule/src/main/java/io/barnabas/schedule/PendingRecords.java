@@ -27,7 +27,6 @@ final class PendingRecords {
 
   final DueIndex index = new DueIndex();
   private final IdTable ids = new IdTable(index);
-  private final IdTable aliases = new IdTable(index);
   private final Map<Long, Transaction> open = new LinkedHashMap<>();
 
   /** How many open transactions hold each committed record. */
@@ -83,11 +82,6 @@ final class PendingRecords {
     }
   }
 
-  /** Lets a leader that runs 0.6.0 look the record up by the bytes of its id. */
-  void alias(IdTable.Id idAsSent, long offset) {
-    aliases.put(idAsSent, offset);
-  }
-
   private List<Long> followUpsBelow(IdTable.Id id, long offset) {
     NavigableSet<Long> all = followUps.isEmpty() ? null : followUps.get(id);
     return all == null ? List.of() : List.copyOf(all.headSet(offset));
@@ -100,7 +94,6 @@ final class PendingRecords {
   List<Long> offsetsOf(IdTable.Id id) {
     List<Long> offsets = new ArrayList<>(followUpsBelow(id, Long.MAX_VALUE));
     offsets.add(ids.offsetOf(id));
-    offsets.add(aliases.offsetOf(id));
     open.values().stream()
         .map(it -> it.claims.get(id))
         .filter(Objects::nonNull)
@@ -218,12 +211,7 @@ final class PendingRecords {
   /** Drops stale ids, then returns the estimated heap usage. */
   long heapBytes() {
     ids.sweep();
-    aliases.sweep();
-    long bytes =
-        index.heapBytes()
-            + ids.heapBytes()
-            + aliases.heapBytes()
-            + 3L * MAPPED_BYTES * idsOfFollowUps.size();
+    long bytes = index.heapBytes() + ids.heapBytes() + 3L * MAPPED_BYTES * idsOfFollowUps.size();
     for (Transaction it : open.values()) {
       bytes +=
           Long.BYTES * it.scheduledCount

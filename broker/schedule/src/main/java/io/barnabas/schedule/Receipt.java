@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** A record that lists delivered offsets. The leader writes it to the schedule partition. */
 final class Receipt {
-  /** An empty range. To 0.5.0, a summary is a receipt for nothing. */
+  /** An empty range: a summary is a receipt for nothing. */
   private static final String NO_OFFSETS = "1-0";
 
   private static final int MAX_OFFSETS = 10_000;

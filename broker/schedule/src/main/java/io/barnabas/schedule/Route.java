@@ -54,7 +54,7 @@ record Route(TopicPartition source, int sourcePartitions, String target, String 
         : partitionOf(key, targetPartitions);
   }
 
-  int partitionOf(ByteBuffer key, int partitions) {
+  private int partitionOf(ByteBuffer key, int partitions) {
     KeyHash hash =
         switch (partitioner) {
           case "crc32" -> KeyHash.CRC32;

@@ -6,10 +6,8 @@ import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.Transport;
-import io.barnabas.metadata.controller.node.FeatureSupport;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
-import io.barnabas.metadata.image.FeatureRange;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -24,11 +22,6 @@ record ScheduleContext(
     TrustedClock clock,
     StateMemory.Account memory,
     Refusals refusals) {
-
-  /** Until then, a leader stores only what 0.5.0 reads in the same way. */
-  static boolean isUpgraded(ClusterImage image) {
-    return new FeatureSupport(FeatureRange.schedulingByKey(), image).isOnAllBrokers();
-  }
 
   OtherBrokers connect(Shard shard) {
     return new OtherBrokers(config, shards, transport.apply(shard), image);

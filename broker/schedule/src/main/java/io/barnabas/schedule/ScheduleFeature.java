@@ -149,6 +149,7 @@ public final class ScheduleFeature implements NodeFeature {
             }));
   }
 
+  /** Nodes of 0.7.0 require both features of a broker that may lead a schedule partition. */
   @Override
   public List<FeatureRange> supportedFeatures() {
     return List.of(FeatureRange.scheduling(), FeatureRange.schedulingByKey());

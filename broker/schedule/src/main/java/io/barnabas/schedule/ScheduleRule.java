@@ -51,7 +51,6 @@ final class ScheduleRule implements BatchRule {
   private final @Nullable BatchRule schemas;
   private final HeaderReader headers;
   private final boolean hasKeyedIds;
-  private final boolean isUpgraded;
   private final KeyPlacement placement;
   private final List<InvalidBatchException.RecordError> errors = new ArrayList<>();
   private final BitSet copiedReceipts = new BitSet(0);
@@ -84,7 +83,6 @@ final class ScheduleRule implements BatchRule {
     this.schemas = schemas;
     hasKeyedIds = ScheduleSettings.hasKeyedIds(context.configsOf(route.source().topic()));
     headers = new HeaderReader(hasKeyedIds);
-    isUpgraded = ScheduleContext.isUpgraded(context.image().get());
     placement = new KeyPlacement(route.source().partition(), route.sourcePartitions());
     time = context.clock().read();
   }
@@ -142,9 +140,6 @@ final class ScheduleRule implements BatchRule {
         (long) record.keyBytes() + record.valueBytes() <= context.maxRecordBytes(),
         "it is too large for this broker's heap when it is decompressed");
     headers.read(record, time.wallMs());
-    require(
-        isUpgraded || headers.isPlain(),
-        "a broker still runs 0.5.0, which would misread its headers. Finish the upgrade, or send only new headers in a form such as schedule-delay=1500ms");
     if (headers.kind == HeaderReader.Kind.DONE) {
       copiedReceipts.set(index, !isOwnReceipt(record));
       return;
@@ -156,11 +151,9 @@ final class ScheduleRule implements BatchRule {
             || route.sourcePartitions() == 1
             || !route.knowsPartitioner(),
         "a record with an id needs a key, unless the schedule topic has only one partition");
-    if (headers.id != null && isUpgraded) {
+    if (headers.id != null) {
       ids = Objects.requireNonNullElseGet(ids, BatchIds::new);
       ids.add(index, headers, record.keyCopy(), placement);
-    } else if (headers.id != null && route.sourcePartitions() > 1 && route.knowsPartitioner()) {
-      requireHomePartition(record.keyCopy());
     }
     if (headers.addsRecord()) {
       checkScheduled(index, record);
@@ -184,9 +177,9 @@ final class ScheduleRule implements BatchRule {
   }
 
   /**
-   * The offsets in a copied receipt mean other records here. A receipt of 0.5.0 has no label, and
-   * alone in its batch it looks like a cancellation by that release's console. That one must not be
-   * dropped in silence. Neither has a value, unlike a cancellation by hand.
+   * The offsets in a copied receipt mean other records here. Without a label, a receipt with a
+   * value is a cancellation by hand. A single offset alone in its batch may be meant as one too,
+   * and is refused rather than dropped.
    */
   private boolean isOwnReceipt(RecordScanner record) {
     if (isTransactional) {
@@ -202,11 +195,10 @@ final class ScheduleRule implements BatchRule {
     require(
         !isByHand || headers.doneOffsets.length == 1,
         "schedule-done takes one offset, outside a transaction");
-    boolean mayBeOfConsole = isSingle && headers.doneOffsets.length == 1;
     require(
-        isByHand || !mayBeOfConsole || !isUpgraded,
-        "it is a receipt (schedule-done) that may belong to another log. Leave receipts out of a copy. To cancel a record, use schedule-cancel or a console of 0.6.0 or later");
-    return isByHand || mayBeOfConsole;
+        isByHand || !isSingle || headers.doneOffsets.length != 1,
+        "it is a receipt (schedule-done) that may belong to another log. Leave receipts out of a copy. To cancel a record, use schedule-cancel or the console");
+    return isByHand;
   }
 
   @Override
@@ -222,16 +214,6 @@ final class ScheduleRule implements BatchRule {
       return kept.isEmpty()
           ? CompactedBatch.emptied(batch)
           : CompactedBatch.keeping(batch, records, kept, OptionalLong.empty());
-    }
-  }
-
-  /** 0.5.0 knows only the ids of its own partition. */
-  private void requireHomePartition(@Nullable ByteBuffer key) {
-    if (key == null
-        || route.partitionOf(key, route.sourcePartitions()) != route.source().partition()) {
-      throw new IllegalArgumentException(
-          "while a broker still runs 0.5.0, a record with an id must be in the partition that %s gives its key. Finish the upgrade, or give librdkafka partitioner=murmur2_random"
-              .formatted(route.partitioner()));
     }
   }
 

@@ -63,7 +63,7 @@ final class TargetCheck {
                   0,
                   record.keyCopy(),
                   record.valueCopy(),
-                  DeliveredHeaders.of(stored, source + "@" + Long.MAX_VALUE, true));
+                  DeliveredHeaders.of(stored, source + "@" + Long.MAX_VALUE));
       if (sentCodec != CompressionType.NONE) {
         require(
             batch.uncompressedBytes(),

@@ -117,12 +117,18 @@ class AcknowledgedRecordsTest {
   }
 
   @Test
-  void aLeaderOfTheLastReleaseFindsAnIdByItsBytes() {
+  void aLookupFindsAnIdOnceIfItAlsoHasTheHashOfItsBytes() {
     create(2);
     client.send(0, "k", "pending", "delay=20s id=\"a\"");
     broker.runForMs(1_000);
-    IdTable.Id id = IdTable.Id.of(UTF_8.encode("\"a\"")).within(UTF_8.encode("k"));
-    var lookup = new ScheduleDetailsRequest().ids(List.of(new Uuid(id.high(), id.low())));
+    // A leader that runs 0.7.0 sends both hashes.
+    var lookup =
+        new ScheduleDetailsRequest()
+            .ids(
+                Stream.of("a", "\"a\"")
+                    .map(it -> IdTable.Id.of(UTF_8.encode(it)).within(UTF_8.encode("k")))
+                    .map(it -> new Uuid(it.high(), it.low()))
+                    .toList());
     var topic =
         new DescribeProducersRequest.TopicRequest().name("later").partitionIndexes(List.of(0));
     var request =
@@ -137,7 +143,7 @@ class AcknowledgedRecordsTest {
   }
 
   @Test
-  void aFollowUpThatSpellsItsIdAnewReplacesAsInTheLastRelease() {
+  void aFollowUpThatSpellsItsIdAnewReplaces() {
     create(1);
     client.send(0, "k", "first", "delay=0 id=\"a\"");
     broker.runForMs(2_000);

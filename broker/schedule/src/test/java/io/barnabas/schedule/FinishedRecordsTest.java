@@ -15,6 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class FinishedRecordsTest {
@@ -84,9 +86,10 @@ class FinishedRecordsTest {
     pass(1);
   }
 
-  @Test
-  void finishedRecordsLeaveTheLogAndStayFinishedOnAReplicaThatMissedTheirReceipts() {
-    createTopics("key");
+  @ParameterizedTest
+  @ValueSource(strings = {"key", "topic"})
+  void finishedRecordsLeaveTheLogAndStayFinishedOnAReplicaThatMissedTheirReceipts(String idScope) {
+    createTopics(idScope);
     ScheduleClient leader = at(1);
     leader.send(0, null, "distant", "delay=3m");
     leader.send(0, "tombstone", null, "delay=3m");
@@ -143,19 +146,5 @@ class FinishedRecordsTest {
     keys.getLast().forEach(it -> second.send(1, it, "v", "delay=1h id=b"));
     assertThat(second.offer(1, batch(keys.getFirst().getFirst(), null, headers("cancel=a"))))
         .contains("NOT_ENOUGH_REPLICAS");
-  }
-
-  @Test
-  void aTopicThatMayBeRolledBackIsCleanedOnlyWhileAllReplicasAreInSync() {
-    createTopics("topic");
-    at(1).send(0, null, "distant", "delay=30d");
-    cluster.stop(2);
-    IntStream.range(0, 21)
-        .forEach(_ -> at(1).send(0, null, "filler" + " ".repeat(50_000), "delay=0"));
-    pass(10);
-    assertThat(at(1).values("later", 0)).hasSize(22);
-    start(2);
-    pass(10);
-    assertThat(at(1).values("later", 0)).containsExactly("distant", "filler");
   }
 }

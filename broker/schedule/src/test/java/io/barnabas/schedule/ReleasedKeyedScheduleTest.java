@@ -98,7 +98,7 @@ class ReleasedKeyedScheduleTest {
 
   @Test
   void aDeliveredRecordHasCopiesOfItsTimeAndId() {
-    assertThat(DeliveredHeaders.of(headers("schedule-at=a", "schedule-id=b"), "t-0@1", true))
+    assertThat(DeliveredHeaders.of(headers("schedule-at=a", "schedule-id=b"), "t-0@1"))
         .isEqualTo(
             headers(
                 "schedule-at=a",

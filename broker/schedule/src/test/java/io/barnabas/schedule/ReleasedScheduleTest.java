@@ -50,7 +50,7 @@ class ReleasedScheduleTest {
         .containsOnly(1_700_000_000_000L);
   }
 
-  /** With another id, a new leader would not fence a leader that runs 0.5.0. */
+  /** With another id, a new leader would not fence the leader of an earlier release. */
   @Test
   void theTransactionalIdOfADelivery() {
     assertThat(route("murmur2").transactionalId()).isEqualTo("__schedule-a-1");

@@ -33,7 +33,6 @@ class SpellingsTest {
           """)
   void aComputedDelay(String text, long ms) {
     assertThat(ScheduleHeaders.delayMs(text)).isEqualTo(ms);
-    assertThat(ScheduleHeaders.isPlain(text, true)).isFalse();
   }
 
   @ParameterizedTest
@@ -62,6 +61,5 @@ class SpellingsTest {
       })
   void aPrintedTime(String text) {
     assertThat(ScheduleHeaders.timeMs(text)).isEqualTo(1_700_000_000_000L);
-    assertThat(ScheduleHeaders.isPlain(text, false)).isFalse();
   }
 }

@@ -101,7 +101,7 @@ public record ScheduleStatus(
         fields.next().stream().map(it -> new Entry(it.dueMs(), it.offset())).toList());
   }
 
-  /** Wraps a request for details, or its response. 0.5.0 ignores this field. */
+  /** Wraps a request for details, or its response. */
   public static RawTaggedField detailsTag(Message details) {
     return new RawTaggedField(DETAILS_TAG, bytesOf(details));
   }

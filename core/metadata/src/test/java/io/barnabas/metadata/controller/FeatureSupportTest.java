@@ -14,7 +14,6 @@ import io.barnabas.protocol.message.UnregisterBrokerRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -79,28 +78,5 @@ class FeatureSupportTest {
     cluster.run(new Command.UnregisterBroker(new UnregisterBrokerRequest().brokerId(2)));
     assertThat(set(name)).isNullOrEmpty();
     assertThat(register(2)).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
-  }
-
-  @Test
-  void idsBelongToKeysOnlyOnceNoBrokerWouldTakeThemAsTopicWide() {
-    register(1, FeatureRange.scheduling(), FeatureRange.schedulingByKey());
-    register(2, FeatureRange.scheduling());
-    assertThat(idScopeOfNew("during")).isEqualTo("topic");
-    cluster.run(new Command.UnregisterBroker(new UnregisterBrokerRequest().brokerId(2)));
-    assertThat(idScopeOfNew("after")).isEqualTo("key");
-    assertThat(register(2, FeatureRange.scheduling())).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
-  }
-
-  private String idScopeOfNew(String topic) {
-    return cluster
-        .create(ControllerFixture.topic(topic, Map.of("schedule.target", "t")))
-        .topics()
-        .getFirst()
-        .configs()
-        .stream()
-        .filter(it -> it.name().equals("schedule.id.scope"))
-        .findFirst()
-        .orElseThrow()
-        .value();
   }
 }

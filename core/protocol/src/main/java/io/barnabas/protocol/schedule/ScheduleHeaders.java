@@ -68,13 +68,6 @@ public final class ScheduleHeaders {
     return (long) Math.ceil(Math.max(0, delayMs));
   }
 
-  /** Whether 0.5.0 can read a valid delay or time too. */
-  public static boolean isPlain(String value, boolean isDelay) {
-    String text = unquoted(value);
-    return !value.contains("{")
-        && (isDelay ? !Double.isNaN(plainDelayMs(text)) : LibrarySpellings.time(text).equals(text));
-  }
-
   private static double plainDelayMs(String text) {
     double delayMs = text.equals("0") ? 0 : LibrarySpellings.sumMs(PART, text);
     if (!Double.isNaN(delayMs)) {

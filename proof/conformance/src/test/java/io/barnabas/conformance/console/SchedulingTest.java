@@ -235,6 +235,8 @@ class SchedulingTest extends SchedulingBroker {
       for (int i = 0; i < 9; i++) {
         producer.send(later("paused", "o" + i, "paid", "delay=0 id=" + i)).get();
         post("paused-later", "{'key':'o%d','schedule_cancel':%d}".formatted(i, i));
+        producer.send(later("paused", "o\\" + i, "paid", "delay=0 id=" + i)).get();
+        post("paused-later", "{'key':'o\\\\%d','schedule_cancel':%d}".formatted(i, i));
         producer.send(later("paused", "o" + i, "unpaid", "delay=0")).get();
       }
     }

@@ -58,7 +58,6 @@ final class ScheduledMessages {
 
   /**
    * @param total the number of rows known to be available for paging
-   * @param chart empty while a leader runs 0.5.0
    * @param isPartial whether a search has stopped before the oldest records
    */
   record Page(
@@ -90,9 +89,9 @@ final class ScheduledMessages {
             (partition, outcome) -> {
               try {
                 ScheduleStatus status = loadedStatus(outcome.orThrow());
+                details.add(detailsIn(outcome.orThrow()));
                 known.put(partition.partition(), status);
                 status.next().forEach(it -> places.add(new Place(partition, it)));
-                ScheduleStatus.detailsIn(outcome.orThrow()).ifPresent(details::add);
               } catch (ClientException e) {
                 unavailable.put(partition.partition(), String.valueOf(e.getMessage()));
               }
@@ -114,7 +113,7 @@ final class ScheduledMessages {
         unavailable,
         Math.clamp(listsAll ? pending : places.size(), 0, ScheduleStatus.MAX_LISTED),
         rows(decoding, cluster, places, skipped),
-        details.size() == known.size() ? chart(details) : List.of(),
+        chart(details),
         details.stream()
             .flatMap(it -> it.refusals().stream())
             .map(it -> new Refusal(it.reason(), it.clientId(), it.batches(), it.lastMs()))
@@ -132,13 +131,7 @@ final class ScheduledMessages {
         Objects.requireNonNull(describe(cluster, List.of(partition), asked).get(partition))
             .orThrow();
     var _ = loadedStatus(tags);
-    return ScheduleStatus.detailsIn(tags)
-        .orElseThrow(
-            () ->
-                new ClientException(
-                    "the leader of " + partition + " needs Barnabas 0.6.0 or later for this"))
-        .found()
-        .stream()
+    return detailsIn(tags).found().stream()
         .map(it -> new ScheduleStatus.Entry(it.dueMs(), it.offset()))
         .toList();
   }
@@ -150,6 +143,11 @@ final class ScheduledMessages {
             () ->
                 new ClientException(
                     "its leader is still loading the pending records, or the topic is a mirror or has no schedule.target"));
+  }
+
+  private static ScheduleDetailsResponse detailsIn(List<RawTaggedField> tags) {
+    return ScheduleStatus.detailsIn(tags)
+        .orElseThrow(() -> new ClientException("its leader has just changed. Try again"));
   }
 
   private static List<Bar> chart(List<ScheduleDetailsResponse> partitions) {

@@ -89,16 +89,16 @@ record ProduceRoute(
   }
 
   /**
-   * Also sends each cancellation under its unquoted key. The JSON format stores a string key with
-   * its quotes, so a record that a Kafka client scheduled with the same key may be in another
-   * partition, where a broker of 0.5.0 does not look.
+   * Also sends a cancellation under its plain key, if JSON escapes a character of the key. A leader
+   * ignores a key's quotes, but not its escapes, and would miss a Kafka client's record.
    */
   private void cancelByPlainKeys(TopicView topic, ProduceBody body) {
     List<ProducerRecord<byte[], byte[]>> copies = new ArrayList<>();
-    for (int i = 0; topic.partitions().size() > 1 && i < body.keys().size(); i++) {
+    for (int i = 0; i < body.keys().size(); i++) {
       byte[] key = body.keys().get(i);
       if (key != null
           && key[0] == '"'
+          && new String(key, UTF_8).contains("\\")
           && body.partitions().get(i) == null
           && body.headersOf(i).stream().anyMatch(it -> it.key().equals(ScheduleHeaders.CANCEL))) {
         copies.add(

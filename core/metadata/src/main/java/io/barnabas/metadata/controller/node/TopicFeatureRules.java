@@ -14,7 +14,6 @@ import io.barnabas.protocol.SchemasTopic;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import java.util.Map;
 import java.util.TreeMap;
-import org.slf4j.LoggerFactory;
 
 /**
  * Rejects topic settings that the cluster would not honour. Mirroring and restores bypass these
@@ -60,18 +59,7 @@ public record TopicFeatureRules(ClusterImage image, BrokerConfig controller, Str
   }
 
   private void addScheduleDefaults(Map<String, String> wanted) {
-    if (ScheduleSettings.hasKeyedIds(wanted)) {
-      requireSupport(FeatureRange.schedulingByKey(), ScheduleSettings.ID_SCOPE);
-    } else if (new FeatureSupport(FeatureRange.schedulingByKey(), image)
-        .obstacle(ScheduleSettings.ID_SCOPE, controller)
-        .isEmpty()) {
-      wanted.putIfAbsent(ScheduleSettings.ID_SCOPE, "key");
-    } else {
-      LoggerFactory.getLogger(TopicFeatureRules.class)
-          .warn(
-              "The schedule topic {} gets topic-wide ids for good, because a registered node runs 0.5.0. Records with the same id replace each other, whatever their keys",
-              topic);
-    }
+    wanted.putIfAbsent(ScheduleSettings.ID_SCOPE, "key");
     TopicConfig config = TopicConfig.resolve(controller.layers(), wanted);
     if (config.segmentBytes() > SCHEDULE_SEGMENT_BYTES
         && config.maxMessageBytes() <= SCHEDULE_SEGMENT_BYTES) {
@@ -79,18 +67,11 @@ public record TopicFeatureRules(ClusterImage image, BrokerConfig controller, Str
     }
   }
 
-  private void checkScheduleChange(Map<String, String> before, Map<String, String> wanted) {
+  private static void checkScheduleChange(Map<String, String> before, Map<String, String> wanted) {
     wanted.computeIfAbsent(ScheduleSettings.ID_SCOPE, before::get);
     require(
         ScheduleSettings.hasKeyedIds(wanted) == ScheduleSettings.hasKeyedIds(before),
         "schedule.id.scope can't be changed, because that would revive or drop records. Create another schedule topic");
-    if (!wanted
-        .getOrDefault(ScheduleSettings.PARTITIONER, "murmur2")
-        .equals(before.getOrDefault(ScheduleSettings.PARTITIONER, "murmur2"))) {
-      requireSupport(
-          FeatureRange.schedulingByKey(),
-          "cancellations of pending records after a change of schedule.partitioner");
-    }
   }
 
   private void checkTarget(String target) {
@@ -169,10 +150,6 @@ public record TopicFeatureRules(ClusterImage image, BrokerConfig controller, Str
                 broker,
                 () ->
                     image.configs().values().stream()
-                        .anyMatch(it -> !ScheduleSettings.targetIn(it).isEmpty()))
-        && new FeatureSupport(FeatureRange.schedulingByKey(), image)
-            .admits(
-                broker,
-                () -> image.configs().values().stream().anyMatch(ScheduleSettings::hasKeyedIds));
+                        .anyMatch(it -> !ScheduleSettings.targetIn(it).isEmpty()));
   }
 }
