@@ -26,7 +26,7 @@ public record LogConfig(
           new Segments(1 << 30, 604_800_000L, 0, 4096, 10 << 20),
           new Messages(1_048_588, TimestampType.CREATE_TIME, Long.MAX_VALUE, 3_600_000L, null),
           new Retention(604_800_000L, -1, false),
-          new Compaction(86_400_000L, 0, Long.MAX_VALUE, 0.5),
+          new Compaction.ByKey(86_400_000L, 0, Long.MAX_VALUE, 0.5),
           new Flush(Long.MAX_VALUE, Long.MAX_VALUE, false),
           60_000L,
           86_400_000L);
@@ -45,7 +45,9 @@ public record LogConfig(
 
   /** When the active segment is to be sealed by age: in time to be compacted as well. */
   public long sealAfterMs() {
-    return retention.compact() ? Math.min(segments.ms(), compaction.maxLagMs()) : segments.ms();
+    return retention.compact() && compaction instanceof Compaction.ByKey byKey
+        ? Math.min(segments.ms(), byKey.maxLagMs())
+        : segments.ms();
   }
 
   /**
@@ -94,29 +96,25 @@ public record LogConfig(
    */
   public record Retention(long ms, long bytes, boolean compact) {}
 
-  /**
-   * How a log is compacted.
-   *
-   * @param deleteRetentionMs how long a tombstone stays once it was cleaned, {@code
-   *     delete.retention.ms}
-   * @param minLagMs how long a record stays in any case, {@code min.compaction.lag.ms}
-   * @param maxLagMs how long one stays dirty at most, {@code max.compaction.lag.ms}
-   * @param minDirtyRatio how much must be dirty, {@code min.cleanable.dirty.ratio}
-   */
-  public record Compaction(
-      long deleteRetentionMs, long minLagMs, long maxLagMs, double minDirtyRatio) {
-    /** Not a valid lag. A released record can't gain a component. */
-    private static final long BY_SUMMARY = Long.MIN_VALUE;
+  /** How a log is compacted. */
+  public sealed interface Compaction {
+    /** How long a tombstone or marker stays once it was cleaned, {@code delete.retention.ms}. */
+    long deleteRetentionMs();
 
-    /** The same for a schedule topic, to which the lags do not apply. */
-    public Compaction forSchedule() {
-      return new Compaction(deleteRetentionMs, BY_SUMMARY, Long.MAX_VALUE, minDirtyRatio);
-    }
+    /** How much must be dirty, {@code min.cleanable.dirty.ratio}. */
+    double minDirtyRatio();
 
-    /** Whether a schedule topic's summaries decide what stays, instead of the keys. */
-    public boolean bySummary() {
-      return minLagMs == BY_SUMMARY;
-    }
+    /**
+     * Keeps the last record of each key.
+     *
+     * @param minLagMs how long a record stays in any case, {@code min.compaction.lag.ms}
+     * @param maxLagMs how long one stays dirty at most, {@code max.compaction.lag.ms}
+     */
+    record ByKey(long deleteRetentionMs, long minLagMs, long maxLagMs, double minDirtyRatio)
+        implements Compaction {}
+
+    /** Keeps the records that a schedule topic's summary lists. */
+    record BySummary(long deleteRetentionMs, double minDirtyRatio) implements Compaction {}
   }
 
   /**

@@ -31,7 +31,7 @@ class SecondCopyTest implements LogListener {
   private static final LogConfig CONFIG =
       LogFixture.segmentsOf(600)
           .withRetention(new LogConfig.Retention(-1, -1, true))
-          .withCompaction(new LogConfig.Compaction(1, 0, Long.MAX_VALUE, 0.1));
+          .withCompaction(new LogConfig.Compaction.ByKey(1, 0, Long.MAX_VALUE, 0.1));
 
   private static final Path MARK = LogFixture.DATA.resolve(".kafka_cleanshutdown");
 

@@ -96,7 +96,7 @@ abstract class MirrorFixture {
             config.segments(),
             config.messages(),
             new LogConfig.Retention(-1, -1, true),
-            new LogConfig.Compaction(deleteRetentionMs, 0, Long.MAX_VALUE, 0.5),
+            new LogConfig.Compaction.ByKey(deleteRetentionMs, 0, Long.MAX_VALUE, 0.5),
             config.flush(),
             0,
             Long.MAX_VALUE);

@@ -126,13 +126,13 @@ public record TopicTerms(
   }
 
   private static Compaction compaction(TopicConfig config) {
-    var byKey =
-        new Compaction(
+    return config.isSchedule()
+        ? new Compaction.BySummary(config.deleteRetentionMs(), config.minCleanableDirtyRatio())
+        : new Compaction.ByKey(
             config.deleteRetentionMs(),
             config.minCompactionLagMs(),
             config.maxCompactionLagMs(),
             config.minCleanableDirtyRatio());
-    return config.isSchedule() ? byKey.forSchedule() : byKey;
   }
 
   /** Only a policy that deletes has limits of age and size. */

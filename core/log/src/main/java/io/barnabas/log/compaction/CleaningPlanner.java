@@ -40,8 +40,8 @@ final class CleaningPlanner {
     if (sealed.isEmpty()) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
-    LogConfig.Compaction settings = state.config().compaction();
     if (cleanCount == sealed.size()
+        || !(state.config().compaction() instanceof LogConfig.Compaction.ByKey settings)
         || (settings.minLagMs() <= 0 && settings.maxLagMs() == Long.MAX_VALUE)) {
       return CompletableFuture.completedFuture(Optional.of(plan(sealed, cleanCount, false)));
     }
@@ -49,7 +49,7 @@ final class CleaningPlanner {
         sealed.subList(cleanCount, sealed.size()).stream().map(Segment::paths).toList();
     long nowMs = state.shard().clock().wallMs();
     return lane.submit(volume -> times(volume, dirty))
-        .thenApply(times -> plan(sealed, cleanCount, times, nowMs));
+        .thenApply(times -> plan(sealed, cleanCount, times, settings, nowMs));
   }
 
   /**
@@ -97,8 +97,11 @@ final class CleaningPlanner {
   }
 
   private Optional<CleaningPlan> plan(
-      List<Segment> sealed, int cleanCount, List<Times> times, long nowMs) {
-    LogConfig.Compaction settings = state.config().compaction();
+      List<Segment> sealed,
+      int cleanCount,
+      List<Times> times,
+      LogConfig.Compaction.ByKey settings,
+      long nowMs) {
     int ripe = 0;
     boolean isOverdue = false;
     while (ripe < times.size() && nowMs - times.get(ripe).largestMs() >= settings.minLagMs()) {

@@ -82,7 +82,7 @@ public final class LogCleaner {
       return CompletableFuture.completedFuture(Optional.empty());
     }
     Predicate<CleaningPlan> isDirty = plan -> plan.isWorthIt(config.compaction().minDirtyRatio());
-    if (!config.compaction().bySummary()) {
+    if (config.compaction() instanceof LogConfig.Compaction.ByKey) {
       return planner.plan(lane, Long.MAX_VALUE).thenApply(found -> found.filter(isDirty));
     }
     return summaries()
@@ -129,7 +129,7 @@ public final class LogCleaner {
     Stages.whenDone(
         Stages.attempt(
             () ->
-                state.config().compaction().bySummary()
+                state.config().compaction() instanceof LogConfig.Compaction.BySummary
                     ? passBySummary(plan, lane, slices)
                     : newMap(plan, lane, limits.get()).thenCompose(map -> pass(plan, map, slices))),
         (end, error) -> {

@@ -36,7 +36,8 @@ final class AppendCheck {
     boolean keepsTime = messages.timestampType() == TimestampType.CREATE_TIME;
     limits =
         new RecordLimits(
-            config.retention().compact() && !config.compaction().bySummary(),
+            config.retention().compact()
+                && config.compaction() instanceof LogConfig.Compaction.ByKey,
             keepsTime ? nowMs - messages.timestampBeforeMaxMs() : Long.MIN_VALUE,
             keepsTime ? saturatedAdd(nowMs, messages.timestampAfterMaxMs()) : Long.MAX_VALUE,
             MAX_EXPANDED_BYTES,

@@ -50,7 +50,7 @@ final class CompactionModel {
         LogFixture.segmentsOf(300 + chance.nextInt(1_500))
             .withRetention(new LogConfig.Retention(-1, -1, true))
             .withCompaction(
-                new LogConfig.Compaction(
+                new LogConfig.Compaction.ByKey(
                     DELETE_RETENTION_MS, chance.nextInt(2) * 20, Long.MAX_VALUE, 0))
             .withFileDeleteDelayMs(50);
     log = fixture.open(config, StartPoint.UNKNOWN);

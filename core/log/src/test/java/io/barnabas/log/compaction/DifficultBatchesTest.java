@@ -30,7 +30,7 @@ class DifficultBatchesTest {
       LogFixture.CONFIG
           .withSegments(new LogConfig.Segments(1 << 20, 10_000, 0, 4096, 1 << 20))
           .withRetention(new LogConfig.Retention(-1, -1, true))
-          .withCompaction(new LogConfig.Compaction(0, 0, Long.MAX_VALUE, 0));
+          .withCompaction(new LogConfig.Compaction.ByKey(0, 0, Long.MAX_VALUE, 0));
 
   private final LogFixture fixture = new LogFixture(1);
   private final PartitionLog log = fixture.open(CONFIG, StartPoint.UNKNOWN);

@@ -40,7 +40,8 @@ class LogCleanerTest {
   private static final LogConfig CONFIG =
       LogFixture.segmentsOf(300)
           .withRetention(new LogConfig.Retention(-1, -1, true))
-          .withCompaction(new LogConfig.Compaction(DELETE_RETENTION_MS, 0, Long.MAX_VALUE, 0.1));
+          .withCompaction(
+              new LogConfig.Compaction.ByKey(DELETE_RETENTION_MS, 0, Long.MAX_VALUE, 0.1));
 
   private LogFixture fixture = new LogFixture(1);
   private PartitionLog log = fixture.open(CONFIG, StartPoint.UNKNOWN);
@@ -188,7 +189,8 @@ class LogCleanerTest {
 
   @Test
   void youngRecordsWaitForTheirLag() {
-    log.configure(CONFIG.withCompaction(new LogConfig.Compaction(0, 10_000, Long.MAX_VALUE, 0.1)));
+    log.configure(
+        CONFIG.withCompaction(new LogConfig.Compaction.ByKey(0, 10_000, Long.MAX_VALUE, 0.1)));
     put("a", "1");
     put("a", "2");
     pad();
@@ -200,7 +202,7 @@ class LogCleanerTest {
 
   @Test
   void whatHasWaitedTooLongIsCleanedHoweverLittleItIs() {
-    log.configure(CONFIG.withCompaction(new LogConfig.Compaction(0, 0, 10_000, 1)));
+    log.configure(CONFIG.withCompaction(new LogConfig.Compaction.ByKey(0, 0, 10_000, 1)));
     put("a", "1");
     put("a", "2");
     pad();

@@ -43,7 +43,8 @@ final class TransactionCompactionModel {
     config =
         LogFixture.segmentsOf(400 + chance.nextInt(1_500))
             .withRetention(new LogConfig.Retention(-1, -1, true))
-            .withCompaction(new LogConfig.Compaction(DELETE_RETENTION_MS, 0, Long.MAX_VALUE, 0))
+            .withCompaction(
+                new LogConfig.Compaction.ByKey(DELETE_RETENTION_MS, 0, Long.MAX_VALUE, 0))
             .withFileDeleteDelayMs(50);
     log = fixture.open(config, StartPoint.UNKNOWN);
   }

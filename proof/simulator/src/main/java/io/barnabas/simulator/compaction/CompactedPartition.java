@@ -59,7 +59,7 @@ final class CompactedPartition {
                 600 + chance.nextInt(2_000), 604_800_000L, 0, chance.nextInt(500), 10 << 20))
         .withRetention(new LogConfig.Retention(retentionMs, retentionBytes, true))
         .withCompaction(
-            new LogConfig.Compaction(
+            new LogConfig.Compaction.ByKey(
                 DELETE_RETENTION_MS, chance.nextInt(2) * 10L, Long.MAX_VALUE, 0))
         .withFlush(new LogConfig.Flush(Long.MAX_VALUE, Long.MAX_VALUE, chance.chance(500)))
         .withFileDeleteDelayMs(chance.nextInt(50));
