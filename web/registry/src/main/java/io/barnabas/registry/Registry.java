@@ -134,19 +134,6 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
     return new Settings(log);
   }
 
-  /**
-   * Registers the schema as the subject's next version, unless the subject already has it, and
-   * returns its id.
-   *
-   * @throws RegistryException with the API's error code
-   */
-  public int register(String subject, SchemaText text) {
-    return registrations()
-        .register(SubjectNames.checked(subject), Submission.of(text))
-        .version()
-        .id();
-  }
-
   @Override
   public int addVersion(String subject, SchemaText text) throws IOException {
     try {

@@ -310,10 +310,6 @@ public final class Watch implements AutoCloseable {
   }
 
   /** Works while the database is away. */
-  public State state() throws IOException {
-    return state(seenBy(Permit.EVERYTHING));
-  }
-
   public State state(AlertView view) {
     List<Channel> known = knownChannels();
     List<Delivery> deliveries = new ArrayList<>();

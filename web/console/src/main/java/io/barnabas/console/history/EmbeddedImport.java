@@ -33,7 +33,7 @@ final class EmbeddedImport {
         Statement settings = file.createStatement()) {
       from.createChannels(file);
       from.createBlocks(file);
-      RowMigration.run(file, from);
+      RowMigration.run(file, from, true);
       to.createBlocks(server);
       // Otherwise H2 loads all blocks before it returns the first.
       settings.execute("set lazy_query_execution true");

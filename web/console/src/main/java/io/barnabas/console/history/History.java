@@ -28,7 +28,6 @@ public final class History implements AutoCloseable {
   private final Tables tables;
   private final boolean isEmbedded;
   private @Nullable LagStore store;
-  private boolean hasRowTable;
   private long compactedWindowEndMs;
   private LagSampleFilter plateaus = LagSampleFilter.NONE;
 
@@ -83,9 +82,6 @@ public final class History implements AutoCloseable {
     plateaus = next;
     if (Tier.RECENT.windowEndMs(atMs) != compactedWindowEndMs) {
       store().compact(atMs, LagStore.MAX_BYTES);
-      if (hasRowTable) {
-        RowMigration.expire(database, tables, isEmbedded, atMs);
-      }
       compactedWindowEndMs = Tier.RECENT.windowEndMs(atMs);
     }
   }
@@ -94,7 +90,7 @@ public final class History implements AutoCloseable {
   private LagStore store() throws SQLException {
     if (store == null) {
       tables.createBlocks(database);
-      hasRowTable = RowMigration.run(database, tables);
+      RowMigration.run(database, tables, isEmbedded);
       store = new LagStore(database, tables);
     }
     return store;

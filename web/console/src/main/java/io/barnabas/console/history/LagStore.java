@@ -36,7 +36,9 @@ final class LagStore {
   static final long KEPT_MS = TimeUnit.DAYS.toMillis(7);
   private static final int SLOTS = 32;
 
-  /** An empty block here says that {@link RowMigration} has converted the rows up to its end. */
+  /**
+   * 0.6.0 and 0.7.0 kept the rows that they converted, and left an empty block here at their end.
+   */
   private static final int MARK_SLOT = -1;
 
   private static final String BY_KEY =
@@ -108,21 +110,14 @@ final class LagStore {
   private void insert(
       Tier tier, long endMs, SortedSet<String> groups, Function<String, List<LagPoint>> pointsOf)
       throws SQLException {
-    insert(tier, endMs, slotOf(groups.first()), writer.write(tier, endMs, groups, pointsOf));
-  }
-
-  private void insert(Tier tier, long endMs, int slot, byte[] block) throws SQLException {
+    byte[] block = writer.write(tier, endMs, groups, pointsOf);
     long id = ThreadLocalRandom.current().nextLong();
     try (PreparedStatement insert =
         database.prepareStatement("insert into " + table + " values (?, ?, ?, ?, ?, ?)")) {
-      new Key(endMs, slot, tier.windowMs, block.length, id).bind(insert);
+      new Key(endMs, slotOf(groups.first()), tier.windowMs, block.length, id).bind(insert);
       insert.setBytes(6, block);
       insert.executeUpdate();
     }
-  }
-
-  void markConverted(long endMs) throws SQLException {
-    insert(Tier.SAMPLE, endMs, MARK_SLOT, new byte[0]);
   }
 
   boolean isConverted(long endMs) throws SQLException {

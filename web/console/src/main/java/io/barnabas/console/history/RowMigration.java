@@ -19,9 +19,7 @@ import java.util.TreeSet;
 /**
  * Converts the history of releases before 0.6.0, one row per partition and sample, to blocks.
  *
- * <p>The rows stay until all of them have expired, because an earlier release needs them after a
- * rollback, or if it shares the database. The conversion is repeated if it was interrupted, or if
- * such a release has added rows.
+ * <p>The rows are deleted last, so an interrupted conversion is repeated.
  */
 final class RowMigration {
   /** Bounds the heap. A page is extended to the end of its last sample. */
@@ -40,43 +38,26 @@ final class RowMigration {
     this.table = table;
   }
 
-  /** Returns whether the database has an earlier release's table. */
-  static boolean run(Connection database, Tables tables) throws SQLException {
-    boolean hasTable = Tables.has(database, tables.lag());
-    if (hasTable) {
-      new RowMigration(database, tables.lag()).copyTo(new LagStore(database, tables));
-    }
-    return hasTable;
-  }
-
   /**
-   * Deletes the rows once the newest has expired.
-   *
    * @param isEmbedded whether no other node uses the database
    */
-  static void expire(Connection database, Tables tables, boolean isEmbedded, long nowMs)
-      throws SQLException {
-    var rows = new RowMigration(database, tables.lag());
-    long beforeMs = nowMs - LagStore.KEPT_MS;
-    if (rows.newestMs().orElse(nowMs) < beforeMs) {
-      // H2 would hold all deleted rows in memory.
-      rows.execute(
-          isEmbedded
-              ? "truncate table " + rows.table
-              : "delete from " + rows.table + " where at < " + beforeMs);
-    }
-  }
-
-  private OptionalLong newestMs() throws SQLException {
-    return number("select max(at) from " + table);
-  }
-
-  private void copyTo(LagStore store) throws SQLException {
-    OptionalLong newest = newestMs();
-    if (newest.isEmpty() || store.isConverted(newest.getAsLong())) {
+  static void run(Connection database, Tables tables, boolean isEmbedded) throws SQLException {
+    if (!Tables.has(database, tables.lag())) {
       return;
     }
-    long newestMs = newest.getAsLong();
+    var rows = new RowMigration(database, tables.lag());
+    OptionalLong newestMs = rows.number("select max(at) from " + rows.table);
+    if (newestMs.isPresent()) {
+      rows.copyTo(new LagStore(database, tables), newestMs.getAsLong());
+      // H2 would hold all deleted rows in memory.
+      rows.execute((isEmbedded ? "truncate table " : "delete from ") + rows.table);
+    }
+  }
+
+  private void copyTo(LagStore store, long newestMs) throws SQLException {
+    if (store.isConverted(newestMs)) {
+      return;
+    }
     long doneMs = -1;
     while (doneMs < newestMs) {
       long firstMs = timeOfRow(doneMs, 0).orElse(newestMs);
@@ -87,7 +68,6 @@ final class RowMigration {
       String page = " from " + table + " where at >= " + firstMs + " and at <= " + doneMs;
       store.append(tier, doneMs, samples(page));
     }
-    store.markConverted(newestMs);
   }
 
   private OptionalLong timeOfRow(long afterMs, int offset) throws SQLException {

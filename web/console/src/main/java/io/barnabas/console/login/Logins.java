@@ -132,13 +132,6 @@ public final class Logins implements Entrance {
    * Guards a page that programs read. It names topics and groups, so where the broker has users,
    * programs send the name and password of one (RFC 7617). The page gets the permit of whoever has
    * said who it is.
-   */
-  public Routes.Handler forPrograms(Routes.Handler page) {
-    return forPrograms(page, _ -> false);
-  }
-
-  /**
-   * Guards a page that programs read, at a port that a proxy may lead to.
    *
    * @param isOutside those who have to log in also where only the console has a password
    */

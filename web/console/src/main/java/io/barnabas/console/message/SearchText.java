@@ -12,7 +12,6 @@ import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
 import io.barnabas.console.web.JsonPath;
 import io.barnabas.record.RecordHeader;
-import io.barnabas.schema.value.ValueDecoder;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
@@ -48,6 +47,10 @@ public final class SearchText {
   private final Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> test;
   private Undecoded undecoded = Undecoded.NONE;
 
+  /**
+   * @param place anywhere, key, exactKey, value, header or field
+   * @param text with a field its path and value, such as {@code customer.id = 42}
+   */
   SearchText(Decoding decoding, String place, String text) {
     if (text.isBlank()) {
       throw new BadRequestException("there is nothing to search for");
@@ -74,18 +77,6 @@ public final class SearchText {
           case "field" -> ofField(text);
           default -> throw new BadRequestException("there is no place called " + place);
         };
-  }
-
-  /**
-   * What to look for.
-   *
-   * @param place anywhere, key, exactKey, value, header or field
-   * @param decoder of the topic's values, null if they need none
-   * @param text with a field its path and value, such as {@code customer.id = 42}
-   * @throws BadRequestException if that makes no sense
-   */
-  public static SearchText of(String place, String text, @Nullable ValueDecoder decoder) {
-    return new SearchText(Decoding.by(decoder), place, text);
   }
 
   /** What could be searched as bytes only, so far. */

@@ -41,16 +41,6 @@ public final class Transfer {
 
   private Transfer() {}
 
-  /**
-   * Writes what a read_committed consumer sees now, partition by partition.
-   *
-   * @throws IOException if nobody takes them any more
-   */
-  public static void exportTo(Cluster cluster, Request request, OutputStream out)
-      throws IOException {
-    export(cluster, plan(cluster, request), record -> writeLine(record, Decoding.by(null), out));
-  }
-
   /** What is to be exported; throws {@link ClientException} if a part of it is unavailable. */
   static TopicOffsets plan(Cluster cluster, Request request) {
     TopicOffsets offsets =

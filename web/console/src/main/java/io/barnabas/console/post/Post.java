@@ -5,26 +5,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Posts texts to channels, once. A {@link Courier} tries again. */
 public final class Post {
-  private static final Logger log = LoggerFactory.getLogger(Post.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private Post() {}
-
-  /** Posts a text everywhere; what can't be reached is noted in the log. */
-  public static void toAll(List<Channel> channels, String text) {
-    for (Channel channel : channels) {
-      try {
-        to(channel, text);
-      } catch (IOException e) {
-        log.warn("Alert delivery to {} failed: {}", channel, e.getMessage());
-      }
-    }
-  }
 
   /**
    * Posts a test in the channel's language.

@@ -127,13 +127,4 @@ public final class Json {
       return null;
     }
   }
-
-  /**
-   * A part of a document, null if there is none.
-   *
-   * @param path names, and indexes of arrays, with dots between them
-   */
-  public static @Nullable JsonNode at(JsonNode document, String path) {
-    return JsonPath.parse(path).in(document);
-  }
 }

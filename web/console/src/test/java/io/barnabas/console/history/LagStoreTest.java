@@ -142,11 +142,11 @@ class LagStoreTest {
     try (Connection database = address().connect();
         Statement sql = database.createStatement()) {
       TABLES.createBlocks(database);
-      sql.execute(
-          "insert into lag select x * 3600000, 'mail', 'orders', 0, x, 0 from system_range(1, 3)");
       int calls = 0;
       for (boolean isDone = false; !isDone; calls++) {
         sql.execute("delete from lag_block");
+        sql.execute(
+            "insert into lag select x * 3600000, 'mail', 'orders', 0, x, 0 from system_range(1, 3)");
         isDone = migrateAndCompact(calls);
         try (History history = History.open(address())) {
           assertThat(orders(history).messages()).containsExactly(1L, 2L, 3L);
@@ -157,30 +157,15 @@ class LagStoreTest {
   }
 
   @Test
-  void aRollbackFindsItsRowsForAWeekAndItsNewRowsAreConverted() throws SQLException {
+  void convertedRowsAreDeletedAndTheirSamplesStay() throws SQLException {
     ReleasedTables.fill(address());
-    try (Connection database = address().connect();
-        Statement sql = database.createStatement()) {
-      for (int hour = 1; hour <= 2; hour++) {
-        sql.execute(
-            "insert into lag values (%d, 'mail', 'orders', 0, %d, 0)"
-                .formatted(HOURS.toMillis(hour), hour));
-        try (History history = History.open(address())) {
-          history.add(DAYS.toMillis(1), List.of());
-          assertThat(orders(history).messages()).hasSize(hour);
-        }
-        assertThat(number(database, "select count(*) from lag where consumer = 'mail'"))
-            .isEqualTo(hour);
+    for (int start = 0; start < 2; start++) {
+      try (Connection database = address().connect();
+          History history = History.open(address())) {
+        ReleasedTables.assertReadable(history);
+        assertThat(number(database, "select count(*) from lag")).isZero();
+        assertThat(number(database, "select count(*) from lag_block")).isOne();
       }
-      long blocks = number(database, "select count(*) from lag_block");
-      try (History history = History.open(address())) {
-        assertThat(orders(history).messages()).containsExactly(1L, 2L);
-        assertThat(number(database, "select count(*) from lag_block"))
-            .as("converted once")
-            .isEqualTo(blocks);
-        history.add(DAYS.toMillis(8), List.of());
-      }
-      assertThat(number(database, "select count(*) from lag")).isZero();
     }
   }
 
@@ -199,7 +184,7 @@ class LagStoreTest {
                     }
                     return method.invoke(real, arguments);
                   });
-      RowMigration.run(failing, TABLES);
+      RowMigration.run(failing, TABLES, true);
       new LagStore(failing, TABLES).compact(DAYS.toMillis(3), LagStore.MAX_BYTES);
       return true;
     } catch (SQLException e) {

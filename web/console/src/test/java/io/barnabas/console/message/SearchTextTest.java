@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.consume.ConsumerRecord;
+import io.barnabas.console.schema.Decoding;
 import io.barnabas.record.TimestampType;
 import io.barnabas.schema.value.ValueDecoder;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SearchTextTest {
   private static boolean finds(
       String place, String text, String value, @Nullable ValueDecoder decoder) {
-    return SearchText.of(place, text, decoder)
+    return new SearchText(Decoding.by(decoder), place, text)
         .isIn(
             new ConsumerRecord<>(
                 new TopicPartition("t", 0),

@@ -29,10 +29,6 @@ public final class Reasons {
     add("The schemas are too complex to compare: the comparison " + limit.getMessage());
   }
 
-  public boolean isEmpty() {
-    return reasons.isEmpty();
-  }
-
   public boolean isFull() {
     return reasons.size() > MAX;
   }
