@@ -37,10 +37,6 @@ public record FeatureSupport(FeatureRange feature, ClusterImage image) {
         || !isUsed.getAsBoolean();
   }
 
-  public boolean isOnAllBrokers() {
-    return lackingBrokers().findAny().isEmpty();
-  }
-
   private Stream<Integer> lackingBrokers() {
     return image.brokers().values().stream()
         .filter(it -> !it.features().contains(feature))
