@@ -62,7 +62,7 @@ spec:
         {{- if eq $script "before" }}
         - {name: USERS, value: {{ default dict $values.users | keys | sortAlpha | join " " | quote }}}
         - {name: ALLOW_DOWNTIME, value: {{ ternary "" "yes" (not $values.allowDowntime) | quote }}}
-        {{- range list "BROKERS" "CONTROLLERS" "PROTOCOL" "PROTECTION" "RESTORED" "PODS" "POD_SPECS" }}
+        {{- range list "CHART" "BROKERS" "CONTROLLERS" "PROTOCOL" "PROTECTION" "RESTORED" "PODS" "POD_SPECS" }}
         - {name: OLD_{{ . }}, valueFrom: {configMapKeyRef: {name: {{ $name }}, key: {{ . }}, optional: true}}}
         {{- end }}
         {{- else }}

@@ -15,6 +15,7 @@ metadata:
   labels: {{- include "barnabas.labels" . | nindent 4 }}
 data:
   {{- include "barnabas.shape" . | nindent 2 }}
+  CHART: {{ .Chart.Version | quote }}
   PROTOCOL: {{ include "barnabas.protocol" . }}
   PROTECTION: {{ include "barnabas.protection" . | quote }}
   maintenance: {{ quote $paused }}

@@ -12,6 +12,8 @@ import io.barnabas.client.network.BrokerConnection;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.console.cluster.HealthReading;
 import io.barnabas.observability.status.ClusterHealth;
+import io.barnabas.observability.status.NodeFacts;
+import io.barnabas.observability.status.TaskStatus;
 import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.primitive.Uuid;
@@ -214,6 +216,20 @@ public final class PodCommand {
       }
     } catch (ClientException e) {
       console.err().println("Can't determine which nodes are down: " + e.getMessage());
+    }
+  }
+
+  @Command(description = "Print the ids of the brokers that run a release before 0.7.0.")
+  void older() {
+    try (Cluster cluster = cluster()) {
+      cluster.refresh();
+      for (int id : cluster.view().nodes().keySet()) {
+        var response = cluster.ask(id, TaskStatus.request(id), DescribeClusterResponse.class);
+        ServerErrorException.check(response.errorCode(), response.errorMessage());
+        if (NodeFacts.in(response).isEmpty()) {
+          console.out().println(id);
+        }
+      }
     }
   }
 

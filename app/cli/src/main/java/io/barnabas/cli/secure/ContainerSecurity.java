@@ -124,7 +124,7 @@ public final class ContainerSecurity {
 
   /**
    * Marks the data of a broker that {@code barnabas secure} protects. That includes a mounted
-   * settings file which the command has changed, as it did in 0.5.0.
+   * settings file which the command has changed.
    */
   public static void markDataIfSecured(Map<String, String> settings) {
     if (isSecured(settings)) {

@@ -125,7 +125,6 @@ public final class SecureCommand implements Callable<Integer> {
                 .formatted(folder));
   }
 
-  /** As in 0.5.0, where this was the only way to secure a container for good. */
   private void secureMountedFile(Path file, ContainerSecurity.Image container)
       throws IOException, GeneralSecurityException {
     BrokerConfig started = ContainerSecurity.parse(container.requireLastingFile(file));

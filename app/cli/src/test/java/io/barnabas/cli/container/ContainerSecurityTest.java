@@ -96,7 +96,7 @@ class ContainerSecurityTest {
   }
 
   @Test
-  void aFileInAMountedFolderIsSecuredAsInThePreviousRelease() throws IOException {
+  void aFileInAMountedFolderIsSecured() throws IOException {
     Path file = settingsFile("mnt/shared/config");
     variables.put("KAFKA_NUM_PARTITIONS", "3");
 

@@ -28,7 +28,7 @@ class RolloutTest {
     "a bad setting, old-ready old-ready new-crashing, -1",
     "a crash while a bad setting holds the roll, old-crashing old-ready new-crashing, -1",
     "a crash while a pod is made anew, old-crashing old-ready missing, -1",
-    "a lost controller under pods of 0.4.0, old-running old-running new-running, -1"
+    "pods that start without a controller, old-running old-running new-running, -1"
   })
   void onlyAPodThatBlocksTheRollIsReplaced(String situation, String pods, int replaced)
       throws IOException {

@@ -38,7 +38,7 @@ class KubernetesTest {
                   done
                   """
                       .formatted(Docker.CHECKOUT));
-      images = Kubernetes.save(docker, tags + "barnabas:latest tools:1");
+      images = Kubernetes.save(docker, tags + "tools:1");
     }
   }
 

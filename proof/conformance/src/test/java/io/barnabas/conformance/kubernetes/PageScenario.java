@@ -2,7 +2,6 @@ package io.barnabas.conformance.kubernetes;
 
 import static io.barnabas.conformance.kubernetes.HelmRelease.DOMAIN;
 import static io.barnabas.conformance.kubernetes.HelmRelease.SERVERS;
-import static io.barnabas.conformance.kubernetes.HelmRelease.UNINSTALL;
 import static io.barnabas.conformance.kubernetes.HelmRelease.offer;
 import static io.barnabas.conformance.kubernetes.HelmRelease.type;
 import static io.barnabas.conformance.kubernetes.HelmRelease.whileForwarding;
@@ -90,7 +89,7 @@ final class PageScenario {
             + block("adminSecret: kafka-admin")
             + block("secret: shop-login")
             + block("keySecret: kafka-backup"));
-    type(UNINSTALL + "; helm install kafka charts/barnabas --wait -f values.yaml");
+    type(block("kubectl delete pods"));
   }
 
   private static String block(String words) throws IOException {

@@ -1,6 +1,7 @@
 package io.barnabas.conformance.kubernetes;
 
 import static io.barnabas.conformance.kubernetes.HelmRelease.DOMAIN;
+import static io.barnabas.conformance.kubernetes.HelmRelease.INSTALL;
 import static io.barnabas.conformance.kubernetes.HelmRelease.SERVERS;
 import static io.barnabas.conformance.kubernetes.HelmRelease.UPGRADE;
 import static io.barnabas.conformance.kubernetes.HelmRelease.await;
@@ -14,7 +15,7 @@ import java.util.List;
 
 /**
  * Tests rolling restarts under a StatefulSet controller that counts unavailable pods, as in
- * Kubernetes 1.35.0 to 1.35.3. Starts from the 0.4.0 chart.
+ * Kubernetes 1.35.0 to 1.35.3.
  */
 final class RollScenario {
   /** Longer than three failed probes take. */
@@ -23,12 +24,7 @@ final class RollScenario {
   private RollScenario() {}
 
   public static void main(String[] arguments) throws Exception {
-    type(
-        """
-        mkdir old; tar -zxf released/b3c6d5f2.tgz -C old
-        helm install kafka old/charts/barnabas --wait --timeout 4m --set replicas=3,controllers.replicas=1,image.tag=latest
-        """);
-    type(UPGRADE + "--set replaceBrokenPods=true");
+    type(INSTALL + "--set replicas=3,controllers.replicas=1,replaceBrokenPods=true");
     stallController();
     breakAndRepair();
   }
@@ -63,7 +59,7 @@ final class RollScenario {
         "a topic is created though a broker is down",
         () -> type("kcat -L -m 30 -b " + SERVERS + " || :").contains("\"orders\""));
 
-    type("helm rollback kafka 2; kubectl rollout status statefulset/kafka");
+    type("helm rollback kafka 1; kubectl rollout status statefulset/kafka");
 
     assertThat(type("cat logs/*_kafka-replace-*/*/*.log")).contains("Deleted kafka-2");
     assertThat(List.of(container(0), container(1))).isEqualTo(before);

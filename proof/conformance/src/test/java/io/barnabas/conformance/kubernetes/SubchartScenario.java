@@ -11,10 +11,7 @@ import io.barnabas.conformance.store.S3Server;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Installs the packaged chart as a subchart of a parent whose pod needs a topic. The pods of the
- * 0.3.0 chart also run the current binaries.
- */
+/** Installs the packaged chart as a subchart of a parent whose pod needs a topic. */
 final class SubchartScenario {
   private static final String KCAT = "kcat -m 30 -b shop-barnabas" + DOMAIN + ":9092 ";
   // Below the limit of a Job, so that Helm says what it was waiting for.
@@ -48,17 +45,12 @@ final class SubchartScenario {
         { while sleep 1; do kubectl get services -o 'jsonpath={..port}' > mesh/next && mv mesh/next mesh/named-ports; done; } > /dev/null 2>&1 &
         kubectl create secret generic bucket --from-literal=AWS_ACCESS_KEY_ID=test-key --from-literal=AWS_SECRET_ACCESS_KEY=test-secret
         openssl rand -base64 32 > key; kubectl create secret generic backup --from-file=key
-        mkdir old; tar -zxf released/cde3cb18.tgz -C old; helm package old/charts/barnabas -d shop/charts
+        mkdir -p shop/charts; build/archive/chart ghcr.io/example/barnabas shop/charts
         """);
     try (S3Server store = S3Server.start(S3Server.Kind.S3PROXY, Path.of("s3"))) {
       offer(store);
-      type(
-          "helm install shop ./shop --set barnabas.replicas=3,barnabas.topics.orders.partitions=1,barnabas.image.tag=latest"
-              + WAIT);
+      type(INSTALL + WAIT);
       type("seq 3 | " + KCAT + "-P -t orders");
-
-      type("rm shop/charts/*; build/archive/chart ghcr.io/example/barnabas shop/charts");
-      type(UPGRADE + WAIT);
       assertThat(
               type(
                   "kubectl get pod shop-barnabas-0 -o 'jsonpath={.spec.containers[0].image} {..imagePullSecrets}'"))

@@ -48,6 +48,33 @@ class UpgradeHookTest {
       """)
   void anUpgradeIsRefusedOnlyWhereItWouldDoHarm(String change, String down, String refusal)
       throws IOException {
+    assertOutcome(
+        change, "barnabas() { printf '%s'; }".formatted(down == null ? "" : down + "\\n"), refusal);
+  }
+
+  /** The installed release lacks some keys, and {@code barnabas pod older} has some outcome. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      OLD_CHART | true | image.tag=next |
+      OLD_CHART | echo 1 | image.tag=next | only a cluster of 0.7.0 or later
+      OLD_CHART | echo 1; false | allowDowntime=true | only a cluster of 0.7.0 or later
+      OLD_CHART | false | image.tag=next | can't be asked for their release
+      OLD_CHART | false | allowDowntime=true |
+      OLD_CHART OLD_PROTECTION OLD_PODS | true | allowDowntime=true | only a cluster of 0.7.0 or later
+      NOTHING | false | image.tag=next |
+      """)
+  void aClusterBeforeThePreviousReleaseIsNotRolled(
+      String lacking, String older, String change, String refusal) throws IOException {
+    assertOutcome(
+        "USERS," + change,
+        "unset %s; barnabas() { if [[ $* == *older ]]; then %s; fi; }".formatted(lacking, older),
+        refusal);
+  }
+
+  private void assertOutcome(String change, String cluster, String refusal) throws IOException {
     String installed = render(USERS);
     String hook =
         render(change.replace("USERS", USERS))
@@ -62,7 +89,7 @@ class UpgradeHookTest {
             lines("(?m)^  ([A-Z_]+): (.*)", "OLD_$1=$2", installed),
             lines("- \\{name: (\\w+), value: (.*)}", "$1=$2", hook),
             "ADMIN_PASSWORD=secret; getent() { false; }",
-            "barnabas() { printf '%s'; }".formatted(down == null ? "" : down + "\\n"),
+            cluster,
             Files.readString(CHART.resolve("files/client.sh"))
                 .replaceAll("(?m)^(run|release)=.*", "$1=" + folder),
             Files.readString(CHART.resolve("files/before.sh")));
