@@ -256,6 +256,7 @@ public final class Watch implements AutoCloseable {
     return alerting.alerts.withPending(System.currentTimeMillis());
   }
 
+  /** Works while the database is away. */
   public State state(AlertView view) {
     List<Channel> known = knownChannels();
     List<Delivery> deliveries = new ArrayList<>();
