@@ -43,7 +43,7 @@ public record InitialVoters(String listener, List<Voter> voters) {
    */
   public record Voter(int nodeId, Uuid directoryId, InetSocketAddress address) {}
 
-  /** The same with the records that the first leader is to append. */
+  /** Writes the voters into a new log, with the records that the first leader appends. Blocking. */
   public void write(Volume volume, Path folder, List<Message> records) throws IOException {
     write(volume, folder, Snapshots.BOOTSTRAP_SNAPSHOT_ID, records);
   }

@@ -50,6 +50,7 @@ public final class Console implements AutoCloseable {
     others = new OtherClusters(host, config, configured);
   }
 
+  /** Begins to listen, in a broker. */
   public static Console start(ConsoleConfig config, Site site, Probes probes, LoginConfig login)
       throws IOException {
     ObservedBroker broker = probes.broker();
@@ -71,7 +72,7 @@ public final class Console implements AutoCloseable {
     return probes.routes(logins, own.orElseThrow().watch()::groups, isOutside);
   }
 
-  /** As {@link #startAlone(ConsoleConfig, List)}, behind reverse proxies. */
+  /** Begins to listen, without a broker. */
   public static Console startAlone(ConsoleConfig config, Site site, List<ClusterAddress> clusters)
       throws IOException {
     return new Console(config, site, new LoneHost(), clusters, LoginConfig.DEFAULT)

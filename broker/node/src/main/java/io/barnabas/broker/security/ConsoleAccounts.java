@@ -43,7 +43,7 @@ public final class ConsoleAccounts implements Accounts {
   private BrokerConfig effective;
   private boolean authenticates;
 
-  /** The same without bootstrap users that were deleted. */
+  /** The users who can log in at any listener, without bootstrap users that were deleted. */
   public ConsoleAccounts(
       BrokerConfig config, Supplier<ClusterImage> image, BootstrapUsers bootstrap) {
     listeners =

@@ -97,7 +97,7 @@ public final class LogCleaner {
     return summaries;
   }
 
-  /** The same, under limits that may change meanwhile. */
+  /** Cleans as planned; completes with whether the pass came to its end, and never fails. */
   public CompletionStage<Boolean> clean(
       CleaningPlan plan, Lane lane, Supplier<CleanerLimits> limits) {
     if (stopped || running != null) {

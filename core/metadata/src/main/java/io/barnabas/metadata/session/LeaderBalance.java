@@ -65,7 +65,7 @@ public final class LeaderBalance {
   }
 
   /**
-   * As above, but spares brokers that are in trouble.
+   * Begins, if the configuration wants it; the first check is after one interval.
    *
    * @param isSuspect whether a broker is not to lead an ISR now
    */

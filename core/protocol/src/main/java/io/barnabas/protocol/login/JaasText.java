@@ -59,7 +59,7 @@ public final class JaasText {
   }
 
   /**
-   * The same with {@code ${property}} replaced in values.
+   * Reads a file's contexts by their names, and replaces {@code ${property}} in values.
    *
    * @param properties null for one that is not set, which is an error
    */

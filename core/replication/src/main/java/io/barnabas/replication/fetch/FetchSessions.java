@@ -43,7 +43,7 @@ public final class FetchSessions {
   private long followerPartitions;
   private long evictions;
 
-  /** The same within so much heap. A session that outgrows it ends, and its client starts anew. */
+  /** A client that finds no slot gets full responses. A session that outgrows the heap ends. */
   public FetchSessions(Clock clock, Randomness randomness, int maxSessions, long maxBytes) {
     this(clock, randomness, maxSessions, maxBytes, StateMemory.fixed(maxBytes));
   }

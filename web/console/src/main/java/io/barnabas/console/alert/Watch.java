@@ -221,7 +221,7 @@ public final class Watch implements AutoCloseable {
         .map(Checked::health);
   }
 
-  /** The same in some topics only. */
+  /** How far a group was behind in some topics since a time. */
   public History.Series historyOf(String group, long sinceMs, Predicate<String> topics)
       throws IOException {
     return history.ask(it -> it.of(group, sinceMs, topics));

@@ -109,7 +109,7 @@ public final class History implements AutoCloseable {
       List<Double> seconds,
       SortedMap<String, List<Long>> partitions) {}
 
-  /** The same in some topics only. */
+  /** How far a group was behind in some topics since a time; a long time has fewer points. */
   public synchronized Series of(String group, long sinceMs, Predicate<String> topics)
       throws SQLException {
     return chartOf(group, sinceMs, topics).since(sinceMs);

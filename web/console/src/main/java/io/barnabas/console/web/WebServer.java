@@ -28,7 +28,7 @@ public final class WebServer implements AutoCloseable {
     this.site = site;
   }
 
-  /** As {@link #open(Endpoint)}, behind reverse proxies. */
+  /** Binds the address. */
   public static WebServer open(Endpoint config, Site site) throws IOException {
     InetAddress host = InetAddress.getByName(config.host());
     Optional<HttpServer.Tls> tls = config.tls().map(it -> new HttpServer.Tls(it, false));

@@ -54,7 +54,12 @@ public record JsonWebTokens(
           ErrorCodes.ISSUER_MISSING, "token has no issuer",
           ErrorCodes.SIGNATURE_INVALID, "invalid signature");
 
-  /** The same with the options of the listener's login module, which may name a private CA. */
+  /**
+   * Reads a listener's settings and fetches the keys. The options of its login module may name a
+   * private CA. Blocks.
+   *
+   * @throws InvalidConfigException if a setting is missing, or there are no keys
+   */
   public static JsonWebTokens of(
       BrokerConfig config, String listener, Map<String, String> options) {
     String address = config.textOf(listener, MECHANISM, PREFIX + "jwks.endpoint.url");
