@@ -1,9 +1,14 @@
 package io.barnabas.cli.groups;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.dataformat.csv.CsvGenerator;
+import com.fasterxml.jackson.dataformat.csv.CsvMapper;
+import com.fasterxml.jackson.dataformat.csv.CsvParser;
+import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.environment.text.UserText;
-import java.util.ArrayList;
+import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +29,13 @@ final class OffsetsCsv {
   private static final Pattern NO_DATA =
       Pattern.compile(
           "(?i)[\\h,;|\"]*|\\h*#.*|sep=.|\\W*(group(.?id)?\\W+)?topic\\W+partition\\W+(new.|current.)?offset\\W*");
+
+  private static final CsvMapper CSV =
+      CsvMapper.builder()
+          .enable(CsvParser.Feature.TRIM_SPACES)
+          .enable(CsvGenerator.Feature.STRICT_CHECK_FOR_QUOTING)
+          .disable(CsvGenerator.Feature.WRITE_LINEFEED_AFTER_LAST_ROW)
+          .build();
 
   private OffsetsCsv() {}
 
@@ -80,7 +92,7 @@ final class OffsetsCsv {
     try {
       int partition = Integer.parseInt(rest.get(1));
       long offset = Long.parseLong(rest.get(2));
-      return partition < 0 || offset < 0 || rest.getFirst().startsWith("#")
+      return partition < 0 || offset < 0 || rest.getFirst().matches("(#.*)?")
           ? Optional.empty()
           : Optional.of(new Row(group, new TopicPartition(rest.getFirst(), partition), offset));
     } catch (NumberFormatException e) {
@@ -88,29 +100,17 @@ final class OffsetsCsv {
     }
   }
 
+  /** Omits the empty columns that a spreadsheet appends. Returns none for a malformed line. */
   private static List<String> fields(String line, int delimiter) {
-    List<String> fields = new ArrayList<>();
-    boolean quoted = false;
-    int start = 0;
-    for (int i = 0; i < line.length(); i++) {
-      quoted ^= line.charAt(i) == '"';
-      if (line.charAt(i) == delimiter && !quoted) {
-        fields.add(unquoted(line.substring(start, i)));
-        start = i + 1;
-      }
+    try {
+      String[] fields =
+          CSV.readerFor(String[].class)
+              .with(CsvSchema.emptySchema().withColumnSeparator((char) delimiter))
+              .readValue(UserText.strip(line));
+      return List.of(fields).reversed().stream().dropWhile(String::isEmpty).toList().reversed();
+    } catch (JsonProcessingException e) {
+      return List.of();
     }
-    fields.add(unquoted(line.substring(start)));
-    while (!fields.isEmpty() && fields.getLast().isEmpty()) {
-      fields.removeLast();
-    }
-    return fields;
-  }
-
-  private static String unquoted(String field) {
-    String text = UserText.strip(field);
-    return text.length() > 1 && text.startsWith("\"") && text.endsWith("\"")
-        ? text.substring(1, text.length() - 1).replace("\"\"", "\"")
-        : text;
   }
 
   /**
@@ -120,22 +120,24 @@ final class OffsetsCsv {
    */
   static List<String> write(
       String group, SortedMap<TopicPartition, Long> offsets, boolean withGroup) {
-    String start = withGroup ? quoted(group) + "," : "";
     return offsets.entrySet().stream()
         .map(
-            entry ->
-                start
-                    + quoted(entry.getKey().topic())
-                    + ","
-                    + entry.getKey().partition()
-                    + ","
-                    + entry.getValue())
+            it ->
+                List.<Object>of(group, it.getKey().topic(), it.getKey().partition(), it.getValue()))
+        .map(row -> withGroup ? line(row, group) : line(row.subList(1, row.size()), ""))
         .toList();
   }
 
-  private static String quoted(String field) {
-    boolean plain =
-        field.equals(UserText.strip(field)) && field.chars().noneMatch(c -> c == ',' || c == '"');
-    return plain ? field : '"' + field.replace("\"", "\"\"") + '"';
+  private static String line(List<Object> row, String group) {
+    try {
+      // Unquoted, the blanks around a group id would be trimmed when it is read.
+      return group.equals(UserText.strip(group))
+          ? CSV.writeValueAsString(row)
+          : CSV.writer(CsvSchema.emptySchema())
+              .with(CsvGenerator.Feature.ALWAYS_QUOTE_STRINGS)
+              .writeValueAsString(row);
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -56,7 +56,16 @@ class OffsetsCsvTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"a,0,8", "b;1;1.200", "b;1;1,200", "b,1,1.2E+07", "topic,offset,partition"})
+      strings = {
+        "a,0,8",
+        "b;1;1.200",
+        "b;1;1,200",
+        "b,1,1.2E+07",
+        "Total,,1,15",
+        "Total\t\t1\t15",
+        "\"b,1,8",
+        "topic,offset,partition"
+      })
   void an_ambiguous_row_is_refused_with_its_place(String row) {
     assertThatThrownBy(() -> OffsetsCsv.read(List.of("a,0,7", row), "g", "plan.csv"))
         .hasMessageEndingWith("(plan.csv, line 2)");
