@@ -9,9 +9,8 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import java.net.URLDecoder;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,29 +54,16 @@ public record RequestHead(
     if (!target.startsWith("/")) {
       target = AUTHORITY.matcher(target).replaceFirst("/");
     }
-    int mark = target.indexOf('?');
-    String path = mark < 0 ? target : target.substring(0, mark);
+    var parsed = new QueryStringDecoder(target, UTF_8, true, Integer.MAX_VALUE, true);
+    String path = parsed.rawPath();
     var _ = decode(path);
     return new RequestHead(
         request.method().name(),
         path,
-        mark < 0 ? Map.of() : parseQuery(target.substring(mark + 1)),
+        parsed.parameters(),
         isHttp10,
         headers,
         codings.isEmpty() ? HttpUtil.getContentLength(request, 0L) : -1);
-  }
-
-  private static Map<String, List<String>> parseQuery(String raw) {
-    Map<String, List<String>> query = new HashMap<>();
-    for (String pair : raw.split("&", -1)) {
-      String[] parts = pair.split("=", 2);
-      if (!pair.isEmpty()) {
-        query
-            .computeIfAbsent(decode(parts[0]), _ -> new ArrayList<>())
-            .add(parts.length == 2 ? decode(parts[1]) : "");
-      }
-    }
-    return query;
   }
 
   static String decode(String text) {

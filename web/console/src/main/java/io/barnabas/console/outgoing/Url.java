@@ -2,14 +2,16 @@ package io.barnabas.console.outgoing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.netty.handler.codec.http.QueryStringDecoder;
 import java.net.IDN;
+import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,12 +19,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /**
- * A URL as users type it. {@link URI} is not enough: it can't parse a host like {@code
- * schema_registry}, or a user name with an {@code @}. Error messages never quote the URL, which may
- * contain a password.
+ * A configured server's URL. Error messages never quote it, because it may contain a password.
  *
  * @param scheme in lower case
  * @param user empty for none
@@ -44,9 +44,11 @@ public record Url(
   public static final String CERTIFICATE = "certificate";
 
   private static final int MAX_PORT = 65_535;
+
+  /** RFC 3986, appendix B. {@link URI} refuses credentials and paths that are not fully encoded. */
   private static final Pattern FORM =
-      Pattern.compile("(?s)([A-Za-z]+)://(?:([^/?#]*)@)?([^/?#]*)([^?#]*)([^#]*)(?:#(.*))?");
-  private static final Pattern SERVER = Pattern.compile("(\\[[^\\]]+]|[^:\\[\\]]*)(?::([^:]*))?");
+      Pattern.compile("(?s)([A-Za-z]+)://(?:([^/?#]*)@)?([^/?#]*)([^?#]*)([^#]*)#?(.*)");
+
   private static final Pattern NEEDS_ESCAPE =
       Pattern.compile("%(?!\\p{XDigit}{2})|[^\\w%.~!$&'()*+,;=:@/?-]");
   private static final Pattern NEXT_IN_LIST = Pattern.compile("(?i)\\s*,\\s*(?=https?://|$)");
@@ -68,22 +70,18 @@ public record Url(
     require(
         (login + form.group(3) + form.group(4)).chars().noneMatch(Character::isWhitespace),
         "the URL must not contain white space; write a space as %20");
-    Matcher server = SERVER.matcher(form.group(3));
-    require(
-        server.matches() && !form.group(3).contains(","),
-        "the URL must have one host and at most one port, with an IPv6 address in brackets; "
-            + ENCODE);
+    URL server = serverOf(form.group(3));
     String[] account = login.split(":", 2);
     Url url =
         new Url(
             form.group(1).toLowerCase(Locale.ROOT),
             decode(account[0]),
             account.length > 1 ? decode(account[1]) : "",
-            hostOf(server.group(1)),
-            portOf(server.group(2)),
+            server.getHost(),
+            server.getPort(),
             escape(form.group(4)),
             escape(form.group(5)),
-            optionsOf(Objects.requireNonNullElse(form.group(6), "")));
+            optionsOf(form.group(6)));
     url.checkCertificate();
     return url;
   }
@@ -130,29 +128,25 @@ public record Url(
     }
   }
 
-  private static String hostOf(String text) {
-    String host;
+  /** Unlike {@link URI}, {@link URL} finds the host and port in {@code schema_registry:8081}. */
+  private static URL serverOf(String authority) {
+    String problem =
+        "the URL must have one host (a host name or an IP address, IPv6 in brackets), and at most"
+            + " a port from 1 to 65535; "
+            + ENCODE;
     try {
-      host =
-          text.startsWith("[")
-              ? new URI("//" + text.replace("%25", "%")).getHost()
-              : IDN.toASCII(text).toLowerCase(Locale.ROOT);
-    } catch (URISyntaxException | IllegalArgumentException _) {
-      host = "";
+      String[] parts = authority.split(":", 2);
+      parts[0] = IDN.toASCII(parts[0]).toLowerCase(Locale.ROOT);
+      URL url = new URI("http://" + String.join(":", parts).replace("%25", "%")).toURL();
+      require(
+          url.getHost().matches("\\[.*|\\w[\\w.-]*")
+              && url.getPort() != 0
+              && url.getPort() <= MAX_PORT,
+          problem);
+      return url;
+    } catch (URISyntaxException | MalformedURLException | IllegalArgumentException _) {
+      throw new IllegalArgumentException(problem);
     }
-    require(
-        host.matches("\\[.*|\\w[\\w.-]*"),
-        "the URL must have a host name or an IP address after //");
-    return host;
-  }
-
-  private static int portOf(@Nullable String text) {
-    if (text == null || text.isEmpty()) {
-      return -1;
-    }
-    int port = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
-    require(port > 0 && port <= MAX_PORT, "the port must be a number from 1 to 65535; " + ENCODE);
-    return port;
   }
 
   private static String escape(String text) {
@@ -163,18 +157,23 @@ public record Url(
 
   /** Decodes percent escapes. Plus signs and stray percent signs are left unchanged. */
   public static String decode(String text) {
-    return URLDecoder.decode(
-        text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), UTF_8);
+    return URLDecoder.decode(escape(text).replace("+", "%2B"), UTF_8);
   }
 
-  /** Parses the options after the {@code #}. */
+  /** Parses a query, and decodes it as {@link #decode} does. */
+  public static Map<String, List<String>> parametersOf(String text) {
+    return QueryStringDecoder.builder()
+        .hasPath(false)
+        .htmlQueryDecoding(false)
+        .semicolonIsNormalChar(true)
+        .build(escape(text))
+        .parameters();
+  }
+
+  /** Parses the options after the {@code #}. The last value of a repeated option wins. */
   public static Map<String, String> optionsOf(String fragment) {
-    Map<String, String> options = new HashMap<>();
-    for (String option : fragment.isEmpty() ? new String[0] : fragment.split("&", -1)) {
-      String[] pair = option.split("=", 2);
-      options.put(pair[0], pair.length < 2 ? "" : decode(pair[1]));
-    }
-    return Map.copyOf(options);
+    return parametersOf(fragment).entrySet().stream()
+        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, it -> it.getValue().getLast()));
   }
 
   private void checkCertificate() {

@@ -36,15 +36,13 @@ record MailAddress(
   static MailAddress parse(Url address) {
     boolean isEncrypted = address.scheme().equals("smtps") || address.port() == SMTPS_PORT;
     Map<String, String> query = new HashMap<>();
-    for (String pair : address.query().split("[?&]", -1)) {
-      int equals = pair.indexOf('=');
-      if (equals > 0) {
-        query.merge(
-            pair.substring(0, equals).toLowerCase(Locale.ROOT),
-            Url.decode(pair.substring(equals + 1)),
-            (first, second) -> first + "," + second);
-      }
-    }
+    Url.parametersOf(address.query().replace('?', '&'))
+        .forEach(
+            (name, values) ->
+                query.merge(
+                    name.toLowerCase(Locale.ROOT),
+                    String.join(",", values),
+                    (a, b) -> a + "," + b));
     List<String> receivers =
         Stream.of(query.getOrDefault("to", "").split(" *[,;] *", -1))
             .filter(it -> !it.isEmpty())

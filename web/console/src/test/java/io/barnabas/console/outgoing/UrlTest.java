@@ -21,6 +21,7 @@ class UrlTest {
           http://[::1]:8081                    | http://[::1]:8081
           http://[fe80::1%25eth0]              | http://[fe80::1%eth0]
           http://bücher.example/ü              | http://xn--bcher-kva.example/%C3%BC
+          http://my_host:8081/a[1]%            | http://my_host:8081/a%5B1%5D%25
           http://host:                         | http://host
           http://a:1,http://b:2                | http://a:1,http://b:2
           'http://u:p,q@a/ , HTTP://u:p@b/x/,' | http://a,http://b/x
