@@ -88,32 +88,10 @@ class ProcessProxyTest extends ProcessFixture {
   }
 
   @Test
-  void theProxyForPlainHttpStillLeadsToAStoreThatNothingElseReaches() throws IOException {
+  void theProxyForPlainHttpIsNotUsedForHttpsAndTheErrorSaysWhatToSet() throws IOException {
     environment.put("HTTP_PROXY", proxyUrl());
-    assertThat(read(s3At(behindProxy))).contains("GRANTED");
-  }
-
-  /** Mimics a firewall that accepts a connection, and closes it on seeing the host name. */
-  @Test
-  @Tag("long")
-  void theProxyForPlainHttpAlsoTakesOverFromAConnectionThatBreaks() throws IOException {
-    environment.put("HTTP_PROXY", proxyUrl());
-    try (Relay firewall = Relay.throttling(Loopback.freeAddress().getPort(), 1)) {
-      assertThat(read(s3At("https://127.0.0.1:" + firewall.port()))).contains("GRANTED");
-    }
-  }
-
-  /** The bucket's policy admits only the proxy's address. */
-  @Test
-  @Tag("long")
-  void aFirstRequestThatIsDeniedIsRepeatedThroughTheProxyForPlainHttp() throws Exception {
-    try (WebServer denying = new WebServer(call -> Loopback.answer(call, 403, ""));
-        Relay store = Relay.tls(denying.port(), PrivateCa.load().serverContext())) {
-      environment.put("HTTP_PROXY", proxyUrl());
-      assertThat(read(s3At("https://127.0.0.1:" + store.port()))).contains("GRANTED");
-      environment.put("HTTP_PROXY", deadProxy);
-      assertThat(read(s3At("https://127.0.0.1:" + store.port()))).contains("DENIED");
-    }
+    assertThat(read(s3At(behindProxy))).contains("UNAVAILABLE", "set HTTPS_PROXY");
+    assertThat(proxy.sentBytes).hasValue(0);
   }
 
   @Test

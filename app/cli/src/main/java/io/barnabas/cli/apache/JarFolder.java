@@ -1,7 +1,6 @@
 package io.barnabas.cli.apache;
 
 import io.barnabas.cli.UsageException;
-import io.barnabas.security.proxy.ForwardProxy;
 import io.barnabas.security.proxy.Proxies;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -34,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 record JarFolder(Path folder, List<URI> repositories, @Nullable Path certificates) {
   private static final int DOWNLOADS_AT_ONCE = 8;
   private static final Duration TIME_OUT = Duration.ofMinutes(2);
-  private static final Duration CONNECT_TIME_OUT = Duration.ofSeconds(20);
 
   /** Fetches what is missing, and tells of it. */
   void complete(List<Jar> jars, PrintStream progress) throws IOException, InterruptedException {
@@ -44,11 +42,10 @@ record JarFolder(Path folder, List<URI> repositories, @Nullable Path certificate
     }
     Files.createDirectories(folder);
     progress.printf("Fetching %d jars of Apache Kafka (first use only)", missing.size());
-    try (HttpClient proxied = client(DownloadProxySelector.applyTo(HttpClient.newBuilder()));
-        HttpClient plain = client(HttpClient.newBuilder().connectTimeout(CONNECT_TIME_OUT));
+    try (HttpClient client = client();
         ExecutorService threads = Executors.newFixedThreadPool(DOWNLOADS_AT_ONCE)) {
       List<Future<Path>> downloads =
-          missing.stream().map(jar -> threads.submit(() -> fetch(proxied, plain, jar))).toList();
+          missing.stream().map(jar -> threads.submit(() -> fetch(client, jar))).toList();
       try {
         for (Future<Path> download : downloads) {
           download.get();
@@ -63,8 +60,9 @@ record JarFolder(Path folder, List<URI> repositories, @Nullable Path certificate
     }
   }
 
-  private HttpClient client(HttpClient.Builder client) throws IOException {
-    client.followRedirects(Redirect.NORMAL);
+  private HttpClient client() throws IOException {
+    HttpClient.Builder client =
+        DownloadProxySelector.applyTo(HttpClient.newBuilder()).followRedirects(Redirect.NORMAL);
     try {
       return (certificates == null ? client : client.sslContext(SystemTrust.context(certificates)))
           .build();
@@ -87,13 +85,12 @@ record JarFolder(Path folder, List<URI> repositories, @Nullable Path certificate
     return folder.resolve(jar.name());
   }
 
-  private Path fetch(HttpClient proxied, HttpClient plain, Jar jar)
-      throws IOException, InterruptedException {
+  private Path fetch(HttpClient client, Jar jar) throws IOException, InterruptedException {
     String failure = "";
     for (URI repository : repositories) {
       URI address = repository.resolve(jar.path());
       try {
-        byte[] content = read(proxied, plain, address);
+        byte[] content = read(client, address);
         if (jar.isWhole(content)) {
           // Not createTempFile, whose files only their owner may read.
           Path part = folder.resolve(jar.name() + "." + UUID.randomUUID() + ".part");
@@ -102,7 +99,8 @@ record JarFolder(Path folder, List<URI> repositories, @Nullable Path certificate
         }
         failure = address + " has another content than expected";
       } catch (IOException e) {
-        failure = address + " can't be read (" + e + ")";
+        String proxy = Proxies.ofProcess().find(address).map(it -> ", " + it.advice()).orElse("");
+        failure = address + " can't be read (" + e + proxy + ")";
       }
     }
     throw new IOException(
@@ -110,26 +108,11 @@ record JarFolder(Path folder, List<URI> repositories, @Nullable Path certificate
             .formatted(failure, jar.name(), folder));
   }
 
-  /** A company's own repository may be one that its proxy does not reach. */
-  private static byte[] read(HttpClient proxied, HttpClient plain, URI address)
+  private static byte[] read(HttpClient client, URI address)
       throws IOException, InterruptedException {
     if ("file".equals(address.getScheme())) {
       return Files.readAllBytes(Path.of(address));
     }
-    try {
-      return download(proxied, address);
-    } catch (IOException e) {
-      ForwardProxy proxy = Proxies.ofProcess().find(address).orElseThrow(() -> e);
-      try {
-        return download(plain, address);
-      } catch (IOException other) {
-        throw new IOException("through " + proxy + ": " + e + "; without it: " + other, other);
-      }
-    }
-  }
-
-  private static byte[] download(HttpClient client, URI address)
-      throws IOException, InterruptedException {
     HttpRequest request = HttpRequest.newBuilder(address).timeout(TIME_OUT).build();
     HttpResponse<byte[]> response = client.send(request, BodyHandlers.ofByteArray());
     if (response.statusCode() != 200) {

@@ -111,13 +111,13 @@ class ProxyLoginTest {
   @ValueSource(strings = {"jars", "oauth", "console"})
   void eachClientLogsInForItsTunnel(String client) throws IOException {
     assertThat(run(client, "https://server.test/"))
-        .contains("502", "HTTPS_PROXY")
+        .contains("502", "HTTPS_PROXY", "NO_PROXY")
         .doesNotContain("p@ss", "p%40ss");
     assertThat(admitted).contains("CONNECT server.test:443 HTTP/1.1");
   }
 
   @Test
-  void aRepositoryThatTheProxyDoesNotReachIsReadDirectly() throws IOException {
+  void aRepositoryThatTheProxyDoesNotReachIsNotReadDirectly() throws IOException {
     var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/",
@@ -129,7 +129,8 @@ class ProxyLoginTest {
     server.start();
     try {
       String output = run("jars", "http://127.0.0.1:" + server.getAddress().getPort() + "/");
-      assertThat(folder.resolve("jars/hello-1.jar")).as(output).hasContent("hello");
+      assertThat(folder.resolve("jars/hello-1.jar")).doesNotExist();
+      assertThat(output).contains("502", "http_proxy", "NO_PROXY");
       assertThat(admitted).hasSize(1);
     } finally {
       server.stop(0);

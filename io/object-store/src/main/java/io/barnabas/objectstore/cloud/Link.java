@@ -70,7 +70,7 @@ final class Link implements SdkHttpClient {
 
   /** Never uses a proxy, which could not reach this machine's metadata server. */
   static Link toMetadataServer(ObjectStoreConfig config) {
-    return new Link(client(config), Routes.fixed(_ -> Optional.empty()));
+    return new Link(client(config), new Routes(_ -> Optional.empty()));
   }
 
   static Link withoutSettings() {
@@ -103,12 +103,12 @@ final class Link implements SdkHttpClient {
                     new ForwardProxy(
                         it.getHost(), it.getPort(), login.id(), login.secret(), PROXY_SETTING));
     return proxy.isPresent()
-        ? Routes.fixed(target -> proxy.filter(_ -> isProxied.test(target)))
+        ? new Routes(target -> proxy.filter(_ -> isProxied.test(target)))
         : Routes.of(Proxies.ofProcess());
   }
 
   boolean hasProxy(URI endpoint) {
-    return routes.hasProxy(HttpHost.create(endpoint));
+    return routes.proxyFor(HttpHost.create(endpoint)).isPresent();
   }
 
   private static TrustManager[] trust(ObjectStoreConfig.Truststore store) {
@@ -146,79 +146,30 @@ final class Link implements SdkHttpClient {
 
   @Override
   public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
-    return new Exchange(request);
-  }
-
-  private final class Exchange implements ExecutableHttpRequest {
-    private final HttpExecuteRequest request;
-    private volatile ExecutableHttpRequest attempt;
-
-    Exchange(HttpExecuteRequest request) {
-      this.request = request;
-      attempt = prepare(request);
-    }
-
-    /** Tries the fallback proxy here, because callers do not retry a denied request. */
-    @Override
-    public HttpExecuteResponse call() throws IOException {
-      Routes.Choice route = route();
-      if (route.way() != Routes.Way.TRYING_DIRECT) {
-        return send(route);
-      }
-      HttpExecuteResponse direct;
-      try {
-        direct = send(route);
-      } catch (ObjectStoreException refusedCertificate) {
-        return byFallback().orElseThrow(() -> refusedCertificate);
-      }
-      Optional<HttpExecuteResponse> proxied =
-          direct.httpResponse().statusCode() == 403 ? byFallback() : Optional.empty();
-      proxied.ifPresent(_ -> bodyOf(direct).abort());
-      return proxied.orElse(direct);
-    }
-
-    private Optional<HttpExecuteResponse> byFallback() {
-      attempt = prepare(request);
-      try {
-        return Optional.of(send(route()));
-      } catch (IOException | ObjectStoreException _) {
-        return Optional.empty();
-      }
-    }
-
-    private Routes.Choice route() {
-      SdkHttpRequest head = request.httpRequest();
-      return routes.choose(new HttpHost(head.protocol(), head.host(), head.port()));
-    }
-
-    private HttpExecuteResponse send(Routes.Choice route) throws IOException {
-      boolean hasWorked = false;
-      try {
-        HttpExecuteResponse answer = attempt.call();
-        if (route.proxy().isPresent()) {
-          checkProxy(route.proxy().get(), answer);
-        }
-        int status = answer.httpResponse().statusCode();
-        // 403 counts as a failed route, as a bucket policy may admit only the proxy's address.
-        hasWorked = status != 403 && status < 500;
-        return answer.httpResponse().isSuccessful() ? watched(answer) : answer;
-      } catch (IOException e) {
-        throw explain(e, route);
-      } finally {
-        routes.note(route, hasWorked);
-      }
-    }
-
-    @Override
-    public void abort() {
-      attempt.abort();
-    }
-  }
-
-  private ExecutableHttpRequest prepare(HttpExecuteRequest request) {
+    SdkHttpRequest head = request.httpRequest();
+    HttpHost target = new HttpHost(head.protocol(), head.host(), head.port());
     ExecutableHttpRequest attempt = http.prepareRequest(request);
     Progress.current().beginExchange(attempt::abort);
-    return attempt;
+    return new ExecutableHttpRequest() {
+      @Override
+      public HttpExecuteResponse call() throws IOException {
+        Optional<ForwardProxy> proxy = routes.proxyFor(target);
+        try {
+          HttpExecuteResponse answer = attempt.call();
+          if (proxy.isPresent()) {
+            checkProxy(proxy.get(), answer);
+          }
+          return answer.httpResponse().isSuccessful() ? watched(answer) : answer;
+        } catch (IOException e) {
+          throw explain(e, target, proxy);
+        }
+      }
+
+      @Override
+      public void abort() {
+        attempt.abort();
+      }
+    };
   }
 
   /** Detects a proxy's errors, which are HTML. Stores and token services use XML or JSON. */
@@ -242,8 +193,9 @@ final class Link implements SdkHttpClient {
     }
   }
 
-  private static IOException explain(IOException failure, Routes.Choice route) {
-    String host = route.target().getHostName();
+  private static IOException explain(
+      IOException failure, HttpHost target, Optional<ForwardProxy> proxy) {
+    String host = target.getHostName();
     if (failure instanceof SSLHandshakeException
         && failure.getCause() instanceof GeneralSecurityException) {
       throw new ObjectStoreException(
@@ -251,17 +203,20 @@ final class Link implements SdkHttpClient {
           "the certificate of %s is refused; a private CA belongs in remote.storage.ssl.truststore.location (%s)"
               .formatted(host, failure.getMessage()));
     }
-    if (route.proxy().isEmpty()) {
+    String route;
+    if (proxy.isPresent()) {
+      route =
+          proxy.get().source().equals(PROXY_SETTING)
+              ? "through " + proxy.get()
+              : proxy.get().advice();
+    } else if (target.getSchemeName().equals("https")
+        && Proxies.ofProcess().find("http", host, target.getPort()).isPresent()) {
+      route = "directly; to use a proxy for https://, set HTTPS_PROXY or https.proxyHost";
+    } else {
       return failure;
     }
-    ForwardProxy proxy = route.proxy().get();
-    String problem = "can't be reached through " + proxy;
-    if (route.way() == Routes.Way.FALLBACK) {
-      problem += ", nor directly";
-    } else if (!proxy.source().equals(PROXY_SETTING)) {
-      problem += "; if it needs no proxy, list it in NO_PROXY or http.nonProxyHosts";
-    }
-    return new IOException(host + " " + problem + " (" + failure.getMessage() + ")", failure);
+    return new IOException(
+        "%s can't be reached %s (%s)".formatted(host, route, failure.getMessage()), failure);
   }
 
   private static HttpExecuteResponse watched(HttpExecuteResponse answer) {

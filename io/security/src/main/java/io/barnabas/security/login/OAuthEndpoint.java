@@ -10,7 +10,6 @@ import io.barnabas.security.tls.JdkTls;
 import io.barnabas.security.tls.TlsSettings;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
@@ -18,7 +17,6 @@ import java.net.URL;
 import java.security.cert.CertificateException;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -26,15 +24,11 @@ import java.util.regex.Pattern;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads from an OAuth provider or from a file, with blocking calls. As in Kafka, HTTPS uses the
  * login module's {@code ssl.*} options, or else the JVM's trust store. Redirects are followed only
  * when fetching keys.
- *
- * <p>If the provider is unreachable through the proxy, it is tried directly, because Kafka ignores
- * proxy environment variables.
  */
 public final class OAuthEndpoint {
   private static final int MAX_BYTES = 1 << 20;
@@ -48,7 +42,6 @@ public final class OAuthEndpoint {
   private final int connectTimeoutMs;
   private final int readTimeoutMs;
   private final Backoff backoff;
-  private volatile boolean hasWarned;
 
   /**
    * @param urlSetting the name of the setting that holds the URL
@@ -116,19 +109,11 @@ public final class OAuthEndpoint {
 
   /** Returns the file's content, or the body of the response to a GET request. */
   public String get() throws IOException {
-    return isFile() ? read(url.openStream()) : withRetries(http -> {});
+    return isFile() ? read(url.openStream()) : withRetries(null);
   }
 
   String post(String authorization, String form) throws IOException {
-    return withRetries(
-        http -> {
-          http.setInstanceFollowRedirects(false);
-          http.setRequestProperty("Authorization", authorization);
-          http.setDoOutput(true);
-          try (OutputStream out = http.getOutputStream()) {
-            out.write(form.getBytes(UTF_8));
-          }
-        });
+    return withRetries(new Post(authorization, form));
   }
 
   /** A failure that is not worth retrying. */
@@ -138,20 +123,17 @@ public final class OAuthEndpoint {
     }
   }
 
-  @FunctionalInterface
-  private interface Request {
-    void send(HttpURLConnection http) throws IOException;
-  }
+  private record Post(String authorization, String form) {}
 
   /**
    * Retries with exponential backoff. As in Kafka, the maximum backoff also limits the total time
    * of all attempts.
    */
-  private String withRetries(Request request) throws IOException {
+  private String withRetries(@Nullable Post post) throws IOException {
     long startNs = System.nanoTime();
     for (int attempt = 1; ; attempt++) {
       try {
-        return byEitherRoute(request);
+        return exchange(post);
       } catch (IOException e) {
         long leftMs = backoff.maxMs() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         if (e instanceof RefusalException || leftMs <= 0) {
@@ -162,54 +144,30 @@ public final class OAuthEndpoint {
     }
   }
 
-  private String byEitherRoute(Request request) throws IOException {
-    Optional<ForwardProxy> proxy = proxies.find(url.getProtocol(), url.getHost(), url.getPort());
-    if (proxy.isEmpty()) {
-      return exchange(request, null);
-    }
-    try {
-      return exchange(request, proxy.get());
-    } catch (RefusalException e) {
-      throw e;
-    } catch (IOException e) {
-      return withoutProxy(request, "through " + proxy.get() + ": " + e.getMessage());
-    }
-  }
-
-  private String withoutProxy(Request request, String failure) throws IOException {
-    String content;
-    try {
-      content = exchange(request, null);
-    } catch (IOException e) {
-      // Keep a rejection retriable here, as the provider may accept only the proxy's address.
-      throw new IOException(failure + "; without it: " + e.getMessage(), e);
-    }
-    if (!hasWarned) {
-      hasWarned = true;
-      LoggerFactory.getLogger(OAuthEndpoint.class)
-          .warn("{} responds, but not {}. Add its host to NO_PROXY", this, failure);
-    }
-    return content;
-  }
-
-  private String exchange(Request request, @Nullable ForwardProxy proxy) throws IOException {
+  /** Unlike the JDK's HttpClient, HttpURLConnection takes a host name with an underscore. */
+  private String exchange(@Nullable Post post) throws IOException {
+    ForwardProxy proxy = proxies.find(url.getProtocol(), url.getHost(), url.getPort()).orElse(null);
     HttpURLConnection http = open(proxy);
     int status = 0;
     try {
-      request.send(http);
+      if (post != null) {
+        http.setInstanceFollowRedirects(false);
+        http.setRequestProperty("Authorization", post.authorization());
+        http.setDoOutput(true);
+        http.getOutputStream().write(post.form().getBytes(UTF_8));
+      }
       status = http.getResponseCode();
       if (status / 100 != 2) {
         throw new IOException("HTTP " + status + errorCodeOf(http));
       }
       return read(http.getInputStream());
     } catch (IOException e) {
-      // A certificate error is final only without a proxy: a proxy that inspects TLS presents its
-      // own certificate.
-      boolean isFinal =
-          proxy == null
-              ? !isTransient(status) || e.getCause() instanceof CertificateException
-              : !isTransient(status) && !ForwardProxy.mayFailWith(status);
-      throw isFinal ? new RefusalException(e) : e;
+      IOException failure =
+          proxy != null && (status == 0 || ForwardProxy.mayFailWith(status))
+              ? new IOException(e.getMessage() + " (" + proxy.advice() + ")", e)
+              : e;
+      boolean isFinal = !isTransient(status) || e.getCause() instanceof CertificateException;
+      throw isFinal ? new RefusalException(failure) : failure;
     } finally {
       http.disconnect();
     }

@@ -10,6 +10,7 @@ import java.net.URLDecoder;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -56,17 +57,18 @@ public record ForwardProxy(String host, int port, String user, String password, 
             text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), UTF_8);
   }
 
-  /** Whether proxies use this status for a request that they did not forward. */
-  public static boolean refusesWith(int status) {
-    return status == 403 || status == 407 || status == 503;
-  }
-
   /**
    * Whether this status may come from the proxy itself. The server may still have received the
    * request.
    */
   public static boolean mayFailWith(int status) {
-    return refusesWith(status) || status == 500 || status == 502 || status == 504;
+    return Set.of(403, 407, 500, 502, 503, 504).contains(status);
+  }
+
+  /** Follows the failure of a request through this proxy, and says what to set. */
+  public String advice() {
+    return "through %s; check the proxy and its login, or list a server that needs no proxy in %s"
+        .formatted(this, source.endsWith(".proxyHost") ? "http.nonProxyHosts" : "NO_PROXY");
   }
 
   public boolean hasLogin() {

@@ -123,15 +123,8 @@ public final class Proxies {
     return proxy;
   }
 
-  /**
-   * Treats https:// in HTTP_PROXY as a plain HTTP proxy, like the AWS SDK, which read this variable
-   * in 0.4.0.
-   */
   private Optional<ForwardProxy> parse(String variable) {
-    String url = environment.getOrDefault(variable, "").strip();
-    return ForwardProxy.parse(
-        variable.equalsIgnoreCase("http_proxy") ? url.replaceFirst("^https:", "http:") : url,
-        variable);
+    return ForwardProxy.parse(environment.getOrDefault(variable, "").strip(), variable);
   }
 
   /**

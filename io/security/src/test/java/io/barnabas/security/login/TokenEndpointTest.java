@@ -97,20 +97,22 @@ class TokenEndpointTest {
 
   @ParameterizedTest
   @ValueSource(ints = {403, 407, 502})
-  void aProviderThatTheProxyRefusesIsReachedAsKafkaReachesIt(int status) throws IOException {
+  void aRefusalByTheProxyFailsTheRequestAndSaysWhatToSet(int status) {
     statuses.add(status);
     settings.put("sasl.login.retry.backoff.max.ms", "0");
+    assertThatThrownBy(() -> postThroughProxy(settings.get(URL_SETTING)))
+        .hasMessageContainingAll("HTTP " + status, "http_proxy", "NO_PROXY");
+    assertThat(received).hasSize(1);
+  }
+
+  @Test
+  void aRequestIsRetriedAfterAnOutageOfTheProxy() throws IOException {
+    statuses.add(503);
     assertThat(postThroughProxy(settings.get(URL_SETTING))).isEqualTo(body);
   }
 
   @Test
-  void aProviderThatAdmitsOnlyTheProxyIsAskedAgainAfterAnOutageOfTheProxy() throws IOException {
-    statuses.addAll(List.of(503, 403));
-    assertThat(postThroughProxy(settings.get(URL_SETTING))).isEqualTo(body);
-  }
-
-  @Test
-  void aRefusalByTheProviderIsNotRepeatedWithoutTheProxy() {
+  void aRefusalByTheProviderIsNotBlamedOnTheProxy() {
     statuses.add(400);
     assertThatThrownBy(() -> postThroughProxy(settings.get(URL_SETTING))).hasMessage("HTTP 400");
     assertThat(received).hasSize(1);

@@ -3,6 +3,7 @@ package io.barnabas.console.outgoing;
 import io.barnabas.security.proxy.ForwardProxy;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
 import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
@@ -48,12 +49,16 @@ public final class CallException extends IOException {
         Stage.TIMED_OUT, "did not respond in " + deadline.toSeconds() + " s", null);
   }
 
-  CallException through(ForwardProxy proxy) {
-    return new CallException(stage, getMessage() + " (through " + proxy + ")", this);
+  /** Only a request for a login proves that a proxy has not forwarded the request. */
+  static CallException ofProxy(int status) {
+    return new CallException(
+        status == HttpURLConnection.HTTP_PROXY_AUTH ? Stage.NOT_SENT : Stage.BROKEN,
+        "failed with HTTP " + status,
+        null);
   }
 
-  CallException after(ForwardProxy proxy) {
-    return new CallException(stage, getMessage() + " (directly, as " + proxy + " failed)", this);
+  CallException through(ForwardProxy proxy) {
+    return new CallException(stage, getMessage() + " (" + proxy.advice() + ")", this);
   }
 
   /**

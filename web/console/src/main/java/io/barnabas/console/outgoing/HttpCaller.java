@@ -18,27 +18,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Calls only the configured servers, and follows no redirects. It prefers the server that responded
  * last. A write fails over to the next server only if it was not sent. Thread-safe.
- *
- * <p>A server that is unreachable through the proxy is called directly, because a proxy from the
- * environment may be meant only for the internet.
  */
 public final class HttpCaller implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(HttpCaller.class);
   private static final int SLICES = 10;
   private static final int SERVER_ERROR = 500;
 
@@ -51,9 +42,6 @@ public final class HttpCaller implements AutoCloseable {
   private final Resolver resolver;
   private final Map<Route, HttpClient> clients = new HashMap<>();
 
-  /** The servers that have responded only without the proxy. */
-  private final Set<Url> bypassed = ConcurrentHashMap.newKeySet();
-
   private volatile int current;
 
   interface Resolver {
@@ -61,10 +49,6 @@ public final class HttpCaller implements AutoCloseable {
   }
 
   private record Route(String certificate, @Nullable ForwardProxy proxy) {}
-
-  private interface Exchange<T> {
-    HttpResponse<T> through(@Nullable ForwardProxy proxy) throws IOException;
-  }
 
   /**
    * @param deadline the time limit for the whole exchange with one server
@@ -90,87 +74,44 @@ public final class HttpCaller implements AutoCloseable {
       throws IOException {
     boolean isRead =
         request.copy().uri(URI.create("http://localhost")).build().method().equals("GET");
-    return send(request, target, body, isRead);
-  }
-
-  /** Like {@link #send}, but also retries a write that may already have arrived. */
-  public <T> HttpResponse<T> sendAtLeastOnce(
-      HttpRequest.Builder request, String target, BodyHandler<T> body) throws IOException {
-    return send(request, target, body, true);
-  }
-
-  private <T> HttpResponse<T> send(
-      HttpRequest.Builder request, String target, BodyHandler<T> body, boolean mayRepeat)
-      throws IOException {
     int first = current;
     for (int tried = 0; ; tried++) {
       int index = (first + tried) % servers.size();
       boolean isLast = tried == servers.size() - 1;
       try {
-        Url server = servers.get(index);
-        HttpResponse<T> response =
-            byEitherRoute(
-                server, mayRepeat, proxy -> send(server, proxy, request.copy(), target, body));
-        if (isLast || !mayRepeat || response.statusCode() < SERVER_ERROR) {
+        HttpResponse<T> response = call(servers.get(index), request.copy(), target, body);
+        if (isLast || !isRead || response.statusCode() < SERVER_ERROR) {
           current = index;
           return response;
         }
       } catch (CallException e) {
-        if (isLast || !(mayRepeat || e.stage() == CallException.Stage.NOT_SENT)) {
+        if (isLast || !(isRead || e.stage() == CallException.Stage.NOT_SENT)) {
           throw e;
         }
       }
     }
   }
 
-  private <T> HttpResponse<T> byEitherRoute(Url server, boolean mayRepeat, Exchange<T> exchange)
+  private <T> HttpResponse<T> call(
+      Url server, HttpRequest.Builder request, String target, BodyHandler<T> body)
       throws IOException {
     ForwardProxy proxy = proxies.find(server.scheme(), server.host(), server.port()).orElse(null);
-    if (proxy == null) {
-      return exchange.through(null);
-    }
-    if (bypassed.contains(server)) {
-      try {
-        return exchange.through(null);
-      } catch (CallException e) {
-        bypassed.remove(server);
-        throw e;
-      }
-    }
-    HttpResponse<T> response;
     try {
-      response = exchange.through(proxy);
-    } catch (CallException e) {
-      if (!mayRepeat && e.stage() != CallException.Stage.NOT_SENT) {
-        throw e.through(proxy);
+      HttpResponse<T> response = send(server, proxy, request, target, body);
+      if (proxy != null && isFromProxy(response)) {
+        throw CallException.ofProxy(response.statusCode());
       }
-      return bypass(server, proxy, mayRepeat, exchange).orElseThrow(() -> e.through(proxy));
+      return response;
+    } catch (CallException e) {
+      throw proxy == null ? e : e.through(proxy);
     }
-    int status = response.statusCode();
-    boolean triesDirectly =
-        mayRepeat ? ForwardProxy.mayFailWith(status) : ForwardProxy.refusesWith(status);
-    // A response inside a TLS tunnel comes from the server, never from the proxy.
-    return response.sslSession().isEmpty() && triesDirectly
-        ? bypass(server, proxy, mayRepeat, exchange).orElse(response)
-        : response;
   }
 
-  /** Retries without the proxy. Returns empty if the server does not respond directly either. */
-  private <T> Optional<HttpResponse<T>> bypass(
-      Url server, ForwardProxy proxy, boolean mayRepeat, Exchange<T> exchange) throws IOException {
-    try {
-      HttpResponse<T> response = exchange.through(null);
-      if (!ForwardProxy.mayFailWith(response.statusCode()) && bypassed.add(server)) {
-        LOG.warn("{} responds, but not through {}. Add it to NO_PROXY", server.host(), proxy);
-      }
-      return Optional.of(response);
-    } catch (CallException e) {
-      if (mayRepeat || e.stage() == CallException.Stage.NOT_SENT) {
-        return Optional.empty();
-      }
-      // The request may have arrived, so a write must not be retried on the next server.
-      throw e.after(proxy);
-    }
+  /** The servers' own errors are JSON, and a proxy can't respond inside a TLS tunnel. */
+  private static boolean isFromProxy(HttpResponse<?> response) {
+    return ForwardProxy.mayFailWith(response.statusCode())
+        && response.sslSession().isEmpty()
+        && !response.headers().firstValue("Content-Type").orElse("").contains("json");
   }
 
   private <T> HttpResponse<T> send(
@@ -226,7 +167,7 @@ public final class HttpCaller implements AutoCloseable {
       HttpClient.Builder http = HttpClient.newBuilder();
       if (servers.size() > 1 || proxy != null || deadline.compareTo(LONG_DEADLINE) > 0) {
         // Connecting times out before the deadline, so that an unsent write is known to be unsent,
-        // and can try the next server or route.
+        // and can try the next server.
         http.connectTimeout(Collections.min(List.of(deadline, LONG_DEADLINE)).dividedBy(2));
       }
       client =

@@ -48,14 +48,12 @@ final class Webhook {
     HttpResponse<Void> response;
     try (HttpCaller caller = new HttpCaller(List.of(target), timeout)) {
       response =
-          caller.sendAtLeastOnce(
+          caller.send(
               request,
               query,
-              _ -> {
-                start.reset(); // Discard any earlier error response from a proxy.
-                return BodySubscribers.ofByteArrayConsumer(
-                    part -> part.ifPresent(it -> keep(start, it)));
-              });
+              _ ->
+                  BodySubscribers.ofByteArrayConsumer(
+                      part -> part.ifPresent(it -> keep(start, it))));
     } catch (IOException e) {
       throw new IOException(target.host() + " " + e.getMessage(), e);
     }

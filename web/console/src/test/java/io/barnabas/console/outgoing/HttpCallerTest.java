@@ -18,7 +18,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -127,7 +126,7 @@ class HttpCallerTest {
 
   @ParameterizedTest
   @CsvSource({"403, false", "407, false", "503, false", "403, true", "407, true"})
-  void aServerThatTheProxyRefusesIsCalledDirectlyFromThenOn(int status, boolean hasTls)
+  void aServerThatTheProxyRefusesIsNotCalledDirectly(int status, boolean hasTls)
       throws IOException {
     String server =
         hasTls ? "https://127.0.0.1:" + secure() + "#certificate=any" : "http://" + plain(200);
@@ -138,41 +137,46 @@ class HttpCallerTest {
                 server,
                 Map.of(
                     hasTls ? "https_proxy" : "http_proxy", "127.0.0.1:" + proxy.getLocalPort()))) {
-      assertThat(List.of(send(caller, "POST"), send(caller, "POST"))).containsOnly(200);
+      for (String method : List.of("GET", "POST")) {
+        assertThatThrownBy(() -> send(caller, method))
+            .hasMessageContainingAll("HTTP " + status, "_proxy", "NO_PROXY");
+      }
     }
-    assertThat(asked).hasValue(1);
-    assertThat(received).hasSize(2);
+    assertThat(asked).hasValue(2);
+    assertThat(received).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(ints = {500, 502, 504})
   void aWriteThatMayHaveArrivedThroughTheProxyIsNotRepeated(int status) throws IOException {
-    try (HttpCaller caller = caller("http://" + plain(200), Map.of("http_proxy", plain(status)))) {
-      assertThat(send(caller, "POST")).isEqualTo(status);
+    try (HttpCaller caller =
+        caller(
+            "http://" + plain(200) + ",http://" + plain(200),
+            Map.of("http_proxy", plain(status)))) {
+      assertThatThrownBy(() -> send(caller, "POST")).hasMessageContaining("HTTP " + status);
     }
     assertThat(received).hasSize(1);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {500, 502, 504})
-  void aReadOrANotificationThatFailsAtTheProxyIsSentDirectly(int status) throws IOException {
-    Map<String, String> proxy = Map.of("http_proxy", plain(status));
-    String server = "http://" + plain(200);
-    try (HttpCaller reader = caller(server, proxy);
-        HttpCaller notifier = caller(server, proxy)) {
-      var post = HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.noBody());
-
-      assertThat(send(reader, "GET")).isEqualTo(200);
-      assertThat(
-              notifier
-                  .sendAtLeastOnce(post, "/x", HttpResponse.BodyHandlers.discarding())
-                  .statusCode())
-          .isEqualTo(200);
+  @Test
+  void aServersOwnErrorPassesThroughTheProxy() throws IOException {
+    String proxy = plain(200);
+    servers
+        .getLast()
+        .createContext(
+            "/x",
+            exchange -> {
+              exchange.getResponseHeaders().add("Content-Type", "application/json");
+              exchange.sendResponseHeaders(403, -1);
+              exchange.close();
+            });
+    try (HttpCaller caller = caller("http://" + plain(200), Map.of("http_proxy", proxy))) {
+      assertThat(send(caller, "GET")).isEqualTo(403);
     }
   }
 
   @Test
-  void aFailureOfBothRoutesNamesTheProxy() throws IOException {
+  void aFailureNamesTheProxyButNotItsPassword() throws IOException {
     String closed = plain(200);
     stop();
     try (ServerSocket proxy = refusingProxy(403, new AtomicInteger());
