@@ -17,6 +17,12 @@ elif [ ! -r "$1" ]; then
   exit 1
 fi
 config=$(readlink -f "$1")
+case $(first_bytes "$config") in
+  ??00 | 00??)
+    echo "$config: UTF-16 without a byte order mark; save it as UTF-8, or with the mark." >&2
+    exit 1
+    ;;
+esac
 
 # A dataDir without a slash in front is in the installation, wherever the script is called from.
 cd "$root" || exit 1
@@ -56,7 +62,7 @@ if [ -n "$opened" ]; then
 fi
 # ZooKeeper would miss the first line behind a byte order mark, and all of UTF-16.
 case $(first_bytes "$config") in
-  efbb | fffe | feff | ??00 | 00??)
+  efbb | fffe | feff)
     if ! (umask 077 && text_of "$config" > "$(clean_copy_of "$config")"); then
       echo "$config, line 1: ZooKeeper can't read this encoding. Save it as UTF-8 without a byte order mark." >&2
       exit 1

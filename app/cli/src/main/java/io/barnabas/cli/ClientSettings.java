@@ -47,12 +47,13 @@ public final class ClientSettings {
   public static Map<String, String> untrimmed(@Nullable Path file, List<String> options) {
     Map<String, String> settings = new LinkedHashMap<>();
     try {
-      for (UserProperties.Entry entry :
-          file == null ? List.<UserProperties.Entry>of() : UserProperties.entries(file)) {
-        boolean isSeparator =
-            entry.name().endsWith(".separator") || entry.name().endsWith(".delimiter");
-        settings.put(entry.name(), isSeparator ? entry.value() : UserText.strip(entry.value()));
-      }
+      String text = file == null ? "" : UserProperties.textOf(file);
+      settings.putAll(UserProperties.parseUntrimmed(text, String.valueOf(file)));
+      settings.replaceAll(
+          (name, value) ->
+              name.endsWith(".separator") || name.endsWith(".delimiter")
+                  ? value
+                  : UserText.strip(value));
     } catch (UserTextException e) {
       throw new ClientException("can't read the properties file " + e.getMessage(), e);
     }

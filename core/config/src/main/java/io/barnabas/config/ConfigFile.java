@@ -1,6 +1,7 @@
 package io.barnabas.config;
 
 import io.barnabas.environment.text.UserProperties;
+import io.barnabas.environment.text.UserText;
 import io.barnabas.environment.text.UserTextException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ public record ConfigFile(Path path, List<String> overrides) {
       return config;
     } catch (InvalidConfigException e) {
       String message = String.valueOf(e.getMessage());
-      throw new InvalidConfigException(message + placeOf(message), e);
+      throw new InvalidConfigException(message + placeOf(message, properties), e);
     }
   }
 
@@ -39,18 +40,20 @@ public record ConfigFile(Path path, List<String> overrides) {
    * Finds the line that an error message refers to. Messages start with the setting's name, or
    * contain Kafka's "for configuration NAME:".
    */
-  private String placeOf(String message) {
+  private String placeOf(String message, Map<String, String> properties) {
     Set<String> overridden = PropertiesText.parse("", overrides).keySet();
-    return entries().reversed().stream()
-        .filter(it -> !overridden.contains(it.name()))
-        .filter(
-            it ->
-                message.startsWith(it.name() + " ")
-                    || message.startsWith(it.name() + ":")
-                    || message.contains(" for configuration " + it.name() + ":"))
-        .findFirst()
-        .map(it -> " (%s, line %d%s)".formatted(path, it.line(), hint(it.value())))
-        .orElse("");
+    List<String> lines = lines();
+    for (int number = lines.size(); number > 0; number--) {
+      String name = UserText.strip(lines.get(number - 1)).split("[\\h=:]", 2)[0];
+      if (properties.containsKey(name)
+          && !overridden.contains(name)
+          && (message.startsWith(name + " ")
+              || message.startsWith(name + ":")
+              || message.contains(" for configuration " + name + ":"))) {
+        return " (%s, line %d%s)".formatted(path, number, hint(properties.get(name)));
+      }
+    }
+    return "";
   }
 
   private static String hint(String value) {
@@ -60,10 +63,10 @@ public record ConfigFile(Path path, List<String> overrides) {
     return value.startsWith("\"") || value.startsWith("'") ? "; quotes are part of the value" : "";
   }
 
-  private List<UserProperties.Entry> entries() {
+  private List<String> lines() {
     try {
       // A pipe can't be read twice.
-      return Files.isRegularFile(path) ? UserProperties.entries(path) : List.of();
+      return Files.isRegularFile(path) ? UserProperties.textOf(path).lines().toList() : List.of();
     } catch (UserTextException e) {
       return List.of();
     }

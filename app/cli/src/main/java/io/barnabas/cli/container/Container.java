@@ -36,7 +36,7 @@ record Container(Map<String, String> variables, Path root) {
 
   static String read(Path file, String variable) {
     try {
-      return UserText.readLenient(file).strip();
+      return UserText.read(file).strip();
     } catch (UserTextException e) {
       throw new ClientException(variable + ": " + e.getMessage(), e);
     }

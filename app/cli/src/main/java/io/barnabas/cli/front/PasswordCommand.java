@@ -5,7 +5,8 @@ import io.barnabas.cli.Console;
 import io.barnabas.cli.UsageException;
 import io.barnabas.console.login.Administrator;
 import io.barnabas.console.web.BadRequestException;
-import io.barnabas.environment.text.UserLines;
+import io.barnabas.environment.text.UserText;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Option;
     footer = {"", "Example:", "  barnabas password"})
 final class PasswordCommand implements Callable<Integer> {
   private final Console console;
+  private @Nullable BufferedReader lines;
 
   @Option(
       names = "--console",
@@ -55,36 +57,35 @@ final class PasswordCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    UserLines lines = new UserLines(console.in(), "standard input");
     if (logDir == null) {
-      askConsole(lines);
+      askConsole();
     } else {
-      writeFile(logDir, lines);
+      writeFile(logDir);
     }
     console.out().println("From now on everybody logs in to the console as admin, with it.");
     return 0;
   }
 
-  private void writeFile(Path folder, UserLines lines) throws IOException {
+  private void writeFile(Path folder) throws IOException {
     if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
       throw new UsageException(folder + " is not a directory that you may write to");
     }
     try {
-      new Administrator(folder.resolve(Administrator.FILE)).set(read(lines, "New password: "));
+      new Administrator(folder.resolve(Administrator.FILE)).set(read("New password: "));
     } catch (BadRequestException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
   }
 
-  private void askConsole(UserLines lines) throws IOException, InterruptedException {
+  private void askConsole() throws IOException, InterruptedException {
     try (HttpClient client = HttpClient.newHttpClient()) {
       boolean hasPassword =
           new ObjectMapper()
               .readTree(answerTo(client, HttpRequest.newBuilder(uri("/api/session"))))
               .path("hasPassword")
               .asBoolean();
-      String old = hasPassword ? read(lines, "The password until now: ") : "";
-      String password = read(lines, "New password: ");
+      String old = hasPassword ? read("The password until now: ") : "";
+      String password = read("New password: ");
       String change =
           new ObjectMapper().writeValueAsString(Map.of("old", old, "password", password));
       answerTo(
@@ -117,7 +118,7 @@ final class PasswordCommand implements Callable<Integer> {
   }
 
   /** Reads a line; nothing is shown of it where a person types. */
-  private String read(UserLines lines, String prompt) throws IOException {
+  private String read(String prompt) throws IOException {
     Optional<java.io.Console> terminal =
         Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal);
     if (terminal.isPresent()) {
@@ -125,6 +126,9 @@ final class PasswordCommand implements Callable<Integer> {
       return typed == null ? "" : new String(typed);
     }
     console.err().print(prompt);
-    return Objects.requireNonNullElse(lines.next(), "");
+    if (lines == null) {
+      lines = UserText.lines(console.in(), "standard input");
+    }
+    return Objects.requireNonNullElse(lines.readLine(), "");
   }
 }

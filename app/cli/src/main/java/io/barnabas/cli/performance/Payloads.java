@@ -3,8 +3,8 @@ package io.barnabas.cli.performance;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.cli.UsageException;
-import io.barnabas.environment.text.UserLines;
 import io.barnabas.environment.text.UserText;
+import java.io.BufferedReader;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,8 +57,8 @@ interface Payloads {
   private static List<byte[]> lines(Path file) throws IOException {
     List<byte[]> lines = new ArrayList<>();
     try (InputStream in = new FileInputStream(file.toFile())) {
-      UserLines text = new UserLines(in, file.toString());
-      for (String line = text.next(); line != null; line = text.next()) {
+      BufferedReader text = UserText.lines(in, file.toString());
+      for (String line = text.readLine(); line != null; line = text.readLine()) {
         if (!line.isEmpty()) {
           lines.add(line.getBytes(UTF_8));
         }
@@ -69,7 +69,7 @@ interface Payloads {
 
   private static List<byte[]> split(Path file, String delimiter) throws IOException {
     return Pattern.compile(Pattern.quote(delimiter))
-        .splitAsStream(UserText.decodeKeepingLineEnds(UserText.bytes(file), file.toString()))
+        .splitAsStream(UserText.readKeepingLineEnds(file))
         .filter(piece -> !piece.isEmpty())
         .map(piece -> piece.getBytes(UTF_8))
         .toList();

@@ -11,8 +11,9 @@ import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.Serializer;
 import io.barnabas.client.produce.Producer;
-import io.barnabas.environment.text.UserLines;
+import io.barnabas.environment.text.UserText;
 import io.barnabas.environment.text.UserTextException;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -120,31 +121,29 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
   /** Lines that are there together are sent together; only --timeout waits for more. */
   private void sendLines(Producer<byte[], byte[]> producer, LineParser parser, OutageNotice notice)
       throws IOException {
-    UserLines lines = new UserLines(console.in(), "standard input");
     try {
-      String line;
-      while ((line = nextLine(lines)) != null) {
+      prompt();
+      BufferedReader lines = UserText.lines(console.in(), "standard input");
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         notice.cancel();
         producer.send(
             parser.parse(line, System.currentTimeMillis()), (_, failure) -> report(failure));
         if (sending.sync || (sending.lingerMs == null && !lines.ready())) {
           producer.flush();
         }
+        prompt();
       }
+    } catch (UserTextException e) {
+      throw new ClientException(e.getMessage() + ". Only the lines before it are sent", e);
     } finally {
       producer.flush();
     }
   }
 
-  private @Nullable String nextLine(UserLines lines) throws IOException {
+  private void prompt() {
     if (isInteractive()) {
       console.out().print(">");
       console.out().flush();
-    }
-    try {
-      return lines.next();
-    } catch (UserTextException e) {
-      throw new ClientException(e.getMessage() + ". Only the lines before it are sent", e);
     }
   }
 

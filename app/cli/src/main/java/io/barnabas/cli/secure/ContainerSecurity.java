@@ -195,11 +195,7 @@ public final class ContainerSecurity {
   }
 
   private List<String> namedHosts() throws IOException {
-    return UserText.readLenient(mark)
-        .lines()
-        .map(String::strip)
-        .filter(it -> !it.isEmpty())
-        .toList();
+    return UserText.read(mark).lines().map(String::strip).filter(it -> !it.isEmpty()).toList();
   }
 
   /** A controller's host may be named only in the list of voters. */

@@ -78,7 +78,7 @@ record SecurityFolder(Path path, Path home, Ownership owners) {
   /** Has kcat's file name this folder's CA, where it names that of an earlier installation. */
   void repointNativeClient() throws IOException {
     if (Files.exists(nativeClient())) {
-      String text = UserText.readLenient(nativeClient());
+      String text = UserProperties.textOf(nativeClient());
       String line = Matcher.quoteReplacement("ssl.ca.location=" + nameOf(authority()));
       String changed = text.replaceAll("(?m)^ssl\\.ca\\.location=.*/security/ca\\.pem$", line);
       if (!changed.equals(text)) {
@@ -114,7 +114,7 @@ record SecurityFolder(Path path, Path home, Ownership owners) {
     if (!Files.exists(authorityKey())) {
       createAuthority();
     }
-    write(authority(), UserText.readLenient(authority()), EVERYBODY);
+    write(authority(), pem(authority()), EVERYBODY);
     return issueFromExisting(hosts);
   }
 
@@ -122,9 +122,13 @@ record SecurityFolder(Path path, Path home, Ownership owners) {
   Identity issueFromExisting(List<String> hosts) throws IOException, GeneralSecurityException {
     SequencedSet<String> names = new LinkedHashSet<>(hosts);
     names.addAll(List.of("localhost", "127.0.0.1", "::1"));
-    String pem = UserText.readLenient(authorityKey()) + "\n" + UserText.readLenient(authority());
+    String pem = pem(authorityKey()) + "\n" + pem(authority());
     return new Authority(Identity.parse(pem))
         .issue("CN=" + names.getFirst(), new ArrayList<>(names), validFrom(), VALIDITY);
+  }
+
+  private static String pem(Path file) throws IOException {
+    return UserText.read(file, UserText.Comments.PEM);
   }
 
   private static Instant validFrom() {
@@ -136,7 +140,7 @@ record SecurityFolder(Path path, Path home, Ownership owners) {
     if (!Files.exists(broker())) {
       return List.of();
     }
-    X509Certificate present = new PemText(UserText.readLenient(broker())).certificates().getFirst();
+    X509Certificate present = new PemText(pem(broker())).certificates().getFirst();
     return Stream.ofNullable(present.getSubjectAlternativeNames())
         .flatMap(Collection::stream)
         .map(name -> name.get(1).toString().replace("0:0:0:0:0:0:0:1", "::1"))
@@ -160,7 +164,7 @@ record SecurityFolder(Path path, Path home, Ownership owners) {
 
   /** The first is all that a client needs; librdkafka can't have a certificate in its settings. */
   void writeClientFiles(String password, Path authorityName) throws IOException {
-    String certificate = UserText.readLenient(authority()).strip().replace("\n", "\\n");
+    String certificate = pem(authority()).strip().replace("\n", "\\n");
     write(
         javaClient(),
         """

@@ -7,7 +7,6 @@ import io.barnabas.cli.PropertyLine;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.HostDefaults;
 import io.barnabas.config.Listener;
-import io.barnabas.environment.text.Encoding;
 import io.barnabas.environment.text.UserProperties;
 import io.barnabas.environment.text.UserText;
 import java.io.IOException;
@@ -39,20 +38,21 @@ record ServerSettings(Path file, Charset charset, String mark, String text, Brok
       Pattern.compile(
           "[#!][^\r\n]*+|([\\w.-]++)(?:[^\\\\\r\n]++|\\\\\r\n|\\\\.)*+", Pattern.DOTALL);
 
+  private static final String UTF_8_MARK = new String("\uFEFF".getBytes(UTF_8), ISO_8859_1);
   private static final String OWNER_AND_GROUP = "rw-r-----";
 
   static ServerSettings read(Path file, Path home) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
-    Encoding encoding = Encoding.detect(bytes);
-    Charset charset = encoding.charset().equals(UTF_8) ? ISO_8859_1 : encoding.charset();
-    int start = encoding.markBytes();
-    String mark =
-        charset.equals(ISO_8859_1) || start == 0 ? new String(bytes, 0, start, charset) : "\uFEFF";
+    Charset marked = UserText.charsetOf(bytes, file.toString());
+    Charset charset = marked.equals(UTF_8) ? ISO_8859_1 : marked;
+    String text = new String(bytes, charset);
+    // UTF-32's decoder drops the mark.
+    String mark = charset.equals(marked) ? "\uFEFF" : text.startsWith(UTF_8_MARK) ? UTF_8_MARK : "";
     return new ServerSettings(
         file.toRealPath(),
         charset,
         mark,
-        new String(bytes, start, bytes.length - start, charset),
+        text.replaceFirst("^" + mark, ""),
         BrokerConfig.parseUnresolved(
             UserProperties.read(file), new HostDefaults(1, home.resolve("data").toString())));
   }
@@ -102,7 +102,7 @@ record ServerSettings(Path file, Charset charset, String mark, String text, Brok
                 + added.toString().replace("\n", text.contains("\r\n") ? "\r\n" : "\n"))
             .getBytes(charset);
     BrokerConfig.parseUnresolved(
-        UserProperties.parse(UserText.decodeLenient(whole, file.toString()), file.toString()),
+        UserProperties.parse(UserProperties.decode(whole, file.toString()), file.toString()),
         new HostDefaults(1, "data"));
     owners.write(file, whole, owners.service(), OWNER_AND_GROUP);
   }

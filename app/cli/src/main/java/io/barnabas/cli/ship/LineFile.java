@@ -27,9 +27,11 @@ final class LineFile implements Closeable {
   private static final int CHECKED_BYTES = 1024;
   private static final int LAST_LINES = 32;
 
+  private final Path path;
   private final FileChannel channel;
 
   LineFile(Generation file) throws IOException {
+    path = file.path();
     channel = file.isPacked() ? unpacked(file.path()) : FileChannel.open(file.path());
   }
 
@@ -84,7 +86,7 @@ final class LineFile implements Closeable {
       return Lines.noneAt(from);
     }
     List<Lines.Line> lines =
-        new LineFormat(bytes(0, LineFormat.HEAD_BYTES))
+        new LineFormat(bytes(0, LineFormat.HEAD_BYTES), path.toString())
             .split(
                 bytes.position(known), base, isFinished && bytes.limit() < READ_BYTES, MAX_LINES);
     int end = bytes.position();

@@ -2,21 +2,25 @@ package io.barnabas.cli.ship;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.environment.text.Encoding;
+import io.barnabas.environment.text.UserText;
+import io.barnabas.environment.text.UserTextException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Splits a file's bytes into lines. UTF-16 and UTF-32 are converted to UTF-8; other bytes are
- * unchanged.
+ * Splits a file's bytes into lines. UTF-16 and UTF-32 with a byte order mark are converted to
+ * UTF-8; other bytes are unchanged.
  */
 final class LineFormat {
   static final int HEAD_BYTES = 64 << 10;
 
-  private final Encoding encoding;
+  private final Charset charset;
+  private final int markBytes;
   private final int unitBytes;
   private final ByteOrder order;
 
@@ -29,11 +33,13 @@ final class LineFormat {
   /**
    * @param head the file's first bytes
    */
-  LineFormat(ByteBuffer head) {
-    byte[] mark = new byte[Math.min(Integer.BYTES, head.limit())];
-    head.get(0, mark);
-    encoding = Encoding.detect(mark);
-    byte[] feed = "\n".getBytes(encoding.charset());
+  LineFormat(ByteBuffer head, String file) throws UserTextException {
+    byte[] start = new byte[Math.min(Integer.BYTES, head.limit())];
+    head.get(0, start);
+    charset = UserText.charsetOf(start, file);
+    byte[] mark = "\uFEFF".getBytes(charset);
+    markBytes = Arrays.equals(Arrays.copyOf(start, mark.length), mark) ? mark.length : 0;
+    byte[] feed = "\n".getBytes(charset);
     unitBytes = feed.length;
     order = feed[0] == 0 ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN;
     endsAtReturn =
@@ -76,7 +82,7 @@ final class LineFormat {
   private int firstLine(ByteBuffer bytes, long base) {
     long offset = base + bytes.position();
     if (offset == 0) {
-      return encoding.markBytes();
+      return markBytes;
     }
     int start = bytes.position() + Math.floorMod(-offset, unitBytes);
     return start
@@ -113,7 +119,7 @@ final class LineFormat {
     ByteBuffer text = bytes.slice(start, end - start);
     bytes.position(end + ending);
     return new Lines.Line(
-        unitBytes == 1 ? text : UTF_8.encode(encoding.charset().decode(text)), base + end + ending);
+        unitBytes == 1 ? text : UTF_8.encode(charset.decode(text)), base + end + ending);
   }
 
   /** Returns the code unit at a position, or -1 past the end. */

@@ -1,6 +1,7 @@
 package io.barnabas.cli.ship;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.text.UserTextException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,7 +50,8 @@ final class Shipper implements Closeable {
       return lines.all().size();
     } catch (IOException e) {
       close();
-      throw new ClientException("can't read " + path + ": " + e, e);
+      throw new ClientException(
+          "can't read " + (e instanceof UserTextException ? e.getMessage() : path + ": " + e), e);
     } catch (ClientException e) {
       close();
       throw e;

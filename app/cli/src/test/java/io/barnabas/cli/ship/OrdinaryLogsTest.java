@@ -1,7 +1,9 @@
 package io.barnabas.cli.ship;
 
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -93,6 +95,17 @@ class OrdinaryLogsTest {
     String line = "x" + "😀".repeat(300_000);
     append("worker.log", line.getBytes(charset));
     assertThat(String.join("", ship()).equals(line)).isTrue();
+  }
+
+  @Test
+  void utf16_without_a_mark_is_refused_but_the_zeros_of_a_truncated_log_are_not()
+      throws IOException {
+    append("worker.log", "one\n".getBytes(UTF_16LE));
+    assertThatThrownBy(this::ship)
+        .hasMessageContainingAll("worker.log", "without a byte order mark");
+
+    Files.writeString(folder.resolve("worker.log"), "\0\0\0\0\0one\n");
+    assertThat(ship()).containsExactly("\0\0\0\0\0one");
   }
 
   @Test

@@ -1,90 +1,93 @@
 package io.barnabas.environment.text;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Parses Java properties. Names and values are trimmed, and the last duplicate of a name wins. */
+/**
+ * Reads {@link Properties}, in the file's order. Names and values are trimmed, and the last
+ * duplicate of a name wins. Placeholders are left to {@link ConfigProviders}.
+ */
 public final class UserProperties {
   private UserProperties() {}
 
-  /**
-   * One setting as written in the file.
-   *
-   * @param value untrimmed, because whitespace matters in a few settings, such as separators
-   * @param line the 1-based line on which the setting starts
-   */
-  public record Entry(String name, String value, int line) {
-    @Override
-    public String toString() {
-      return name + " in line " + line;
-    }
+  public static Map<String, String> read(Path file) throws UserTextException {
+    return parse(textOf(file), file.toString());
   }
 
-  /** The entries of a file, in its order. Placeholders are left to {@link ConfigProviders}. */
-  public static Map<String, String> read(Path file) throws UserTextException {
-    return parse(UserText.readLenient(file), file.toString());
+  public static String textOf(Path file) throws UserTextException {
+    return decode(UserText.bytes(file), file.toString());
+  }
+
+  /**
+   * Kafka reads every line as Latin-1, so a line that is not UTF-8 keeps that meaning. The JDK's
+   * resource bundles decide for the whole file, and would garble UTF-8 values after a GBK comment.
+   */
+  public static String decode(byte[] bytes, String source) throws UserTextException {
+    if (!UserText.charsetOf(bytes, source).equals(UTF_8)) {
+      return UserText.decode(bytes, source, null);
+    }
+    String latin1 = new String(bytes, ISO_8859_1).replaceFirst("^\\xEF\\xBB\\xBF", "");
+    return UserText.normalize(
+        Pattern.compile("[^\r\n]+")
+            .matcher(latin1)
+            .replaceAll(line -> Matcher.quoteReplacement(asUtf8IfValid(line.group()))));
+  }
+
+  private static String asUtf8IfValid(String latin1) {
+    byte[] bytes = latin1.getBytes(ISO_8859_1);
+    String utf8 = new String(bytes, UTF_8);
+    return Arrays.equals(utf8.getBytes(UTF_8), bytes) ? utf8 : latin1;
   }
 
   /** Like {@link #read}, for a string. Error messages refer to the text as {@code source}. */
   public static Map<String, String> parse(String text, String source) throws UserTextException {
-    Map<String, String> values = new LinkedHashMap<>();
-    entries(text, source).forEach(entry -> values.put(entry.name(), UserText.strip(entry.value())));
+    Map<String, String> values = parseUntrimmed(text, source);
+    values.replaceAll((name, value) -> UserText.strip(value));
     return Collections.unmodifiableMap(values);
   }
 
-  /** All entries of a file, repeated names included. */
-  public static List<Entry> entries(Path file) throws UserTextException {
-    return entries(UserText.readLenient(file), file.toString());
-  }
-
-  private static List<Entry> entries(String text, String source) throws UserTextException {
-    List<Entry> entries = new ArrayList<>();
-    List<String> lines = UserText.normalize(text).lines().toList();
-    int next = 0;
-    while (next < lines.size()) {
-      int first = next++;
-      String start = UserText.strip(lines.get(first));
-      if (start.isEmpty() || start.startsWith("#") || start.startsWith("!")) {
-        continue;
-      }
-      while (next < lines.size() && isContinued(lines.get(next - 1))) {
-        next++;
-      }
-      String entry = String.join("\n", lines.subList(first, next));
-      load(entry.substring(entry.indexOf(start)), source, first + 1)
-          .forEach(
-              (name, value) ->
-                  entries.add(new Entry(UserText.strip((String) name), (String) value, first + 1)));
-    }
-    return entries;
-  }
-
-  private static boolean isContinued(String line) {
-    int start = line.length();
-    while (start > 0 && line.charAt(start - 1) == '\\') {
-      start--;
-    }
-    return (line.length() - start) % 2 == 1;
-  }
-
-  private static Properties load(String entry, String source, int line) throws UserTextException {
-    if (entry.indexOf('\0') >= 0) {
-      throw new UserTextException(source, line, "a NUL byte; save the whole file as UTF-8 text");
-    }
-    Properties properties = new Properties();
+  /** Keeps the blanks around values, which matter in a few settings, such as separators. */
+  public static Map<String, String> parseUntrimmed(String text, String source)
+      throws UserTextException {
+    // Properties would take a no-break space, pasted from a web page, for a name.
+    String lines = UserText.normalize(text).replaceAll("(?md)^[\\h\\u200B\\x00]+", "");
+    refuse("\\x00", lines, source, "a NUL byte; save the whole file as UTF-8 text");
+    Map<String, String> values = new LinkedHashMap<>();
     try {
-      properties.load(new StringReader(entry));
+      new Properties() {
+        @Override
+        @SuppressWarnings("UnsynchronizedOverridesSynchronized") // only this call sees it
+        public @Nullable Object put(Object name, Object value) {
+          return values.put(UserText.strip((String) name), (String) value);
+        }
+      }.load(new StringReader(lines));
     } catch (IOException | IllegalArgumentException e) {
-      throw new UserTextException(
-          source, line, "Malformed \\uxxxx encoding; write a backslash as \\\\, or use / in paths");
+      String problem = "Malformed \\uxxxx encoding; write a backslash as \\\\, or use / in paths";
+      refuse("(?<!\\\\)(\\\\\\\\)*\\\\u(?!\\p{XDigit}{4})", lines, source, problem);
+      throw new UserTextException(source, problem);
     }
-    return properties;
+    return values;
+  }
+
+  /** Throws for the first line that has a match and is not a comment. */
+  private static void refuse(String regex, String text, String source, String problem)
+      throws UserTextException {
+    Matcher found = Pattern.compile("(?md)^(?![#!]).*?" + regex).matcher(text);
+    if (found.find()) {
+      throw new UserTextException(
+          source, (int) text.substring(0, found.end()).lines().count(), problem);
+    }
   }
 }

@@ -47,7 +47,7 @@ public final class JaasFile {
           name.startsWith("file:/")
               ? Path.of(URI.create(name.replace(" ", "%20")))
               : Path.of(name.replaceFirst("^file:", ""));
-      return JaasText.parseFile(UserText.readLenient(path), JaasFile::property);
+      return JaasText.parseFile(UserText.read(path, UserText.Comments.JAVA), JaasFile::property);
     } catch (IOException e) {
       throw new InvalidLoginException("Can't read " + e.getMessage() + " (" + PROPERTY + ")");
     } catch (IllegalArgumentException e) {

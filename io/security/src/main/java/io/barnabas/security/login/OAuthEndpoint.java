@@ -229,7 +229,7 @@ public final class OAuthEndpoint {
       if (content.length > MAX_BYTES) {
         throw new IOException("more than " + MAX_BYTES + " bytes");
       }
-      return UserText.decode(content, toString());
+      return UserText.decode(content, toString(), null);
     }
   }
 

@@ -151,7 +151,7 @@ public record StoreSettings(
     if (location == null) {
       return Objects.requireNonNullElse(certificates, "");
     }
-    return type.equals("PEM") ? UserText.readLenient(Path.of(location)) : null;
+    return type.equals("PEM") ? UserText.read(Path.of(location), UserText.Comments.PEM) : null;
   }
 
   private KeyStore fromFile() throws GeneralSecurityException, IOException {

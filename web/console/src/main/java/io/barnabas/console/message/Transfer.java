@@ -16,13 +16,13 @@ import io.barnabas.console.schema.PayloadFormat;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
 import io.barnabas.console.web.Request;
-import io.barnabas.environment.text.UserLines;
 import io.barnabas.environment.text.UserText;
 import io.barnabas.environment.text.UserTextException;
 import io.barnabas.observability.status.ConsoleMemory;
 import io.barnabas.protocol.schedule.ScheduleHeaders;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.LineNumberReader;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -176,9 +176,11 @@ public final class Transfer {
 
   static void forEachLine(byte[] file, Consumer<MessageLine> sink) throws IOException {
     requireShortLines(file);
-    UserLines lines = new UserLines(new ByteArrayInputStream(file), "the file");
+    int number = 0;
     try {
-      for (String line = lines.next(); line != null; line = lines.next()) {
+      LineNumberReader lines = UserText.lines(new ByteArrayInputStream(file), "the file");
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        number = lines.getLineNumber();
         String json = UserText.strip(line);
         if (!json.isEmpty()) {
           sink.accept(MessageLineParser.parse(json));
@@ -187,7 +189,7 @@ public final class Transfer {
     } catch (UserTextException e) {
       throw new BadRequestException(String.valueOf(e.getMessage()));
     } catch (BadRequestException | IllegalArgumentException e) {
-      throw new BadRequestException("line " + lines.number() + ": " + e.getMessage());
+      throw new BadRequestException("line " + number + ": " + e.getMessage());
     }
   }
 

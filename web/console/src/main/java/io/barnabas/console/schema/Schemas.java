@@ -1,5 +1,9 @@
 package io.barnabas.console.schema;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+
 import io.barnabas.console.registry.ShownRegistry;
 import io.barnabas.console.registry.SubjectEncoder;
 import io.barnabas.console.web.BadRequestException;
@@ -7,6 +11,7 @@ import io.barnabas.console.web.Json;
 import io.barnabas.console.web.Request;
 import io.barnabas.environment.real.FileRules;
 import io.barnabas.environment.text.UserText;
+import io.barnabas.environment.text.UserTextException;
 import io.barnabas.observability.web.Permit;
 import io.barnabas.schema.value.AvroDecoder;
 import io.barnabas.schema.value.ProtobufDecoder;
@@ -67,11 +72,24 @@ public final class Schemas {
 
     private ValueDecoder decoder() throws IOException {
       byte[] schema = bytes();
-      String text = UserText.decodeLenient(schema, file);
       // A descriptor set comes first, because its binary length prefix may look like JSON.
-      return ProtoText.isDescriptorSet(schema) || !isAvro(text)
-          ? new ProtobufDecoder(schema, message)
-          : new AvroDecoder(text);
+      String text = ProtoText.isDescriptorSet(schema) ? "" : storedText(schema);
+      return !text.isEmpty() && isAvro(text)
+          ? new AvroDecoder(text)
+          : new ProtobufDecoder(schema, message);
+    }
+
+    /** Releases before 0.8.0 also stored Avro files in Latin-1, and in UTF-16 without a mark. */
+    private String storedText(byte[] schema) {
+      try {
+        return UserText.decode(schema, file, UserText.Comments.JAVA);
+      } catch (UserTextException _) {
+        return new String(
+            schema,
+            schema[0] == 0
+                ? UTF_16BE
+                : schema.length > 1 && schema[1] == 0 ? UTF_16LE : ISO_8859_1);
+      }
     }
 
     private byte[] bytes() throws IOException {
@@ -102,8 +120,11 @@ public final class Schemas {
     /** The same, with a descriptor set in the place of {@code .proto} text. */
     private TopicSchema compiled() throws IOException {
       byte[] schema = bytes();
-      String text = UserText.decodeLenient(schema, file);
-      if (isAvro(text) || ProtoText.isDescriptorSet(schema)) {
+      if (ProtoText.isDescriptorSet(schema)) {
+        return this;
+      }
+      String text = UserText.decode(schema, file, UserText.Comments.JAVA);
+      if (isAvro(text)) {
         return this;
       }
       ProtoText proto = ProtoText.parse(text);

@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,18 @@ class SchemasTest {
       strings = {"// message A {}\n", "/** License\n * {} */\n\n// more\r\n", "\uFEFF/**/", "\n"})
   void anAvroSchemaMayBeginWithComments(String start) throws IOException {
     schemas().set("orders", schema("", (start + AVRO + "// end").getBytes(StandardCharsets.UTF_8)));
+    assertThat(read(Objects.requireNonNull(schemas().of("orders")), "0e 00 00"))
+        .contains("\"id\": 7");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ISO-8859-1", "UTF-16LE", "UTF-16BE"})
+  void anEncodingThatNeedsAGuessIsRefusedUnlessItIsAlreadyStored(Charset charset)
+      throws IOException {
+    var schema = schema("", AVRO.replaceFirst("\\{", "{\"doc\": \"für\", ").getBytes(charset));
+    assertThatThrownBy(() -> schemas().set("orders", schema)).hasMessageContaining("as UTF-8");
+
+    Schemas.replace(folder.resolve("console.schemas"), new Schemas.Kept(Map.of("orders", schema)));
     assertThat(read(Objects.requireNonNull(schemas().of("orders")), "0e 00 00"))
         .contains("\"id\": 7");
   }

@@ -1,25 +1,33 @@
 package io.barnabas.registry.http;
 
+import com.fasterxml.jackson.core.ErrorReportConfiguration;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.io.ContentReference;
+import com.fasterxml.jackson.core.io.IOContext;
+import com.fasterxml.jackson.core.json.ByteSourceJsonBootstrapper;
 import com.fasterxml.jackson.core.json.DupDetector;
+import com.fasterxml.jackson.core.util.BufferRecycler;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.barnabas.environment.text.Encoding;
 import io.barnabas.http.JsonCodec;
 import java.io.ByteArrayInputStream;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
+import java.io.PushbackReader;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -90,7 +98,10 @@ public final class HttpJson {
         throw new HttpError(400, "Invalid JSON: unexpected content after the document");
       }
       return result;
-    } catch (JsonProcessingException | CharacterCodingException | NumberFormatException e) {
+    } catch (JsonProcessingException
+        | CharacterCodingException
+        | CharConversionException
+        | NumberFormatException e) {
       throw errorOf(e);
     }
   }
@@ -150,9 +161,26 @@ public final class HttpJson {
   private static Reader strictly(InputStream bytes) throws IOException {
     PushbackInputStream in = new PushbackInputStream(bytes, HEAD_BYTES);
     byte[] head = in.readNBytes(HEAD_BYTES);
-    Encoding encoding = Encoding.detect(head);
-    in.unread(head, encoding.markBytes(), head.length - encoding.markBytes());
-    return new InputStreamReader(in, encoding.charset().newDecoder());
+    in.unread(head);
+    var context =
+        new IOContext(
+            StreamReadConstraints.defaults(),
+            StreamWriteConstraints.defaults(),
+            ErrorReportConfiguration.defaults(),
+            new BufferRecycler(),
+            ContentReference.unknown(),
+            false);
+    String encoding =
+        new ByteSourceJsonBootstrapper(context, head, 0, head.length)
+            .detectEncoding()
+            .getJavaName();
+    var text =
+        new PushbackReader(new InputStreamReader(in, Charset.forName(encoding).newDecoder()));
+    int first = text.read();
+    if (first >= 0 && first != '\uFEFF') {
+      text.unread(first);
+    }
+    return text;
   }
 
   /** A tree, map, list, record or scalar as JSON on one line. */

@@ -41,7 +41,8 @@ public final class DistributeCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Fleet fleet = options.fleet(console);
-    Optional<String> common = Optional.ofNullable(config).map(file -> new TextFile(file).read());
+    Optional<String> common =
+        Optional.ofNullable(config).map(file -> new TextFile(file).readProperties());
     List<Installation> nodes = fleet.look().requireAll();
     new Distribution(fleet, nodes, from == null ? Release.own() : new Release(from), common)
         .to(_ -> true);

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Lists the machines of a cluster, one {@link Host} a line. A comment begins with #. */
 record HostsFile(TextFile file) {
@@ -34,7 +33,7 @@ record HostsFile(TextFile file) {
   }
 
   private static Optional<Host> hostIn(String line) {
-    String text = UserText.strip(line.replaceFirst("(^|\\h)#.*", ""));
+    String text = UserText.strip(UserText.strip(line).replaceFirst("(^|\\h)#.*", ""));
     return text.isBlank() ? Optional.empty() : Optional.of(Host.parse(text));
   }
 
@@ -42,12 +41,12 @@ record HostsFile(TextFile file) {
   void add(String line) {
     Host host = Host.parse(line);
     if (file.read().lines().noneMatch(known -> names(known, host))) {
-      file.write(Stream.concat(file.read().lines(), Stream.of(line)));
+      file.edit(_ -> true, line);
     }
   }
 
   void remove(Host host) {
-    file.write(file.read().lines().filter(line -> !names(line, host)));
+    file.edit(line -> !names(line, host));
   }
 
   private static boolean names(String line, Host host) {

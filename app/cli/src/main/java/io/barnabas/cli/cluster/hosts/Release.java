@@ -36,7 +36,7 @@ record Release(Path home) {
   }
 
   String config(String name) {
-    return new TextFile(home.resolve("config").resolve(name)).read();
+    return new TextFile(home.resolve("config").resolve(name)).readProperties();
   }
 
   /**

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.client.ClientException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +25,11 @@ class NodeSettingsTest {
 
   private List<Installation> distribute(String common, String... lines) {
     TextFile file = new TextFile(folder.resolve("hosts"));
-    file.write(Stream.of(lines));
+    try {
+      Files.write(file.path(), List.of(lines));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     List<Seat> seats = Seat.ofAll(new HostsFile(file).read().stream().map(this::found).toList());
     List<Installation> nodes =
         seats.stream().map(new NodeSettings(common, seats, new Ensemble(seats, ""))::of).toList();
@@ -33,6 +40,16 @@ class NodeSettingsTest {
   private Installation found(Host host) {
     Installation known = installed.get(host.name());
     return new Installation(host, Map.of(), known == null ? "" : known.settings());
+  }
+
+  @Test
+  void addingAndRemovingHostsKeepsACommentInAnotherEncoding() throws IOException {
+    Charset gbk = Charset.forName("GBK");
+    Path file = Files.writeString(folder.resolve("hosts"), "# 北京\na # 上海\nb\n", gbk);
+    HostsFile hosts = new HostsFile(new TextFile(file));
+    hosts.add("c");
+    hosts.remove(Host.parse("b"));
+    assertThat(Files.readAllLines(file, gbk)).containsExactly("# 北京", "a # 上海", "c");
   }
 
   @Test
