@@ -82,9 +82,6 @@ final class ConnectCall {
             .header("Content-Type", "application/json")
             .method(
                 method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
-    if (!address.authorization().isEmpty() && address.servers().size() == 1) {
-      request.header("Authorization", address.authorization());
-    }
     HttpResponse<byte[]> response;
     try (HttpCaller caller = new HttpCaller(address.servers(), deadline)) {
       response =

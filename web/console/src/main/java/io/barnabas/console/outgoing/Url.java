@@ -113,15 +113,6 @@ public record Url(
     return List.copyOf(urls);
   }
 
-  /** The URL with its certificate option, but without credentials or query. */
-  public String withCertificate() {
-    return this + (certificate().isEmpty() ? "" : "#" + CERTIFICATE + "=" + certificate());
-  }
-
-  public Url withLogin(String name, String secret) {
-    return new Url(scheme, name, secret, host, port, path, query, options);
-  }
-
   private static void require(boolean condition, String otherwise) {
     if (!condition) {
       throw new IllegalArgumentException(otherwise);

@@ -73,9 +73,6 @@ final class RegistryConnection implements AutoCloseable {
     } else if (method.equals("DELETE")) {
       request.DELETE();
     }
-    if (!address.authorization().isEmpty() && address.servers().size() == 1) {
-      request.header("Authorization", address.authorization());
-    }
     return request;
   }
 

@@ -10,14 +10,8 @@ public sealed interface RegistrySource {
   /** The registry of this process. */
   record Own(SchemaCatalog catalog) implements RegistrySource {}
 
-  /**
-   * An external registry with Confluent's API.
-   *
-   * @param url the servers' comma-separated URLs, without credentials or a trailing slash
-   * @param authorization the servers' comma-separated Authorization headers; empty for a server
-   *     without credentials
-   */
-  record Outside(String url, String authorization) implements RegistrySource {
+  /** An external registry with Confluent's API. */
+  record Outside(List<Url> servers) implements RegistrySource {
     /**
      * Parses the same format as {@link ConnectAddress#parse}.
      *
@@ -25,17 +19,12 @@ public sealed interface RegistrySource {
      *     text
      */
     public static Outside parse(String text) {
-      ConnectAddress address = ConnectAddress.parse(text);
-      return new Outside(address.url(), address.authorization());
+      return new Outside(Url.parseServers(text));
     }
 
     @Override
     public String toString() {
-      return new ConnectAddress(url, authorization).toString();
-    }
-
-    List<Url> servers() {
-      return new ConnectAddress(url, authorization).servers();
+      return new ConnectAddress(servers).toString();
     }
   }
 }
