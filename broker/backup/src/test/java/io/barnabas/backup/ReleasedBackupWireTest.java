@@ -24,8 +24,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /**
- * Pins the messages that 0.6.0 added to WriteTxnMarkers. The bytes must never change. No two fields
- * have the same value, so that swapped fields are detected.
+ * Pins the messages that 0.6.0 and 0.7.0 added to WriteTxnMarkers. The bytes must never change. No
+ * two fields have the same value, so that swapped fields are detected.
  */
 class ReleasedBackupWireTest {
   private static final Uuid ID = new Uuid(1, 2);
@@ -50,6 +50,22 @@ class ReleasedBackupWireTest {
         new ReplicaSeedRequest().topicId(ID).partition(3).checksTiering(true),
         ID_BYTES + "00000003 00000000 00 01 00",
         it -> ReplicaSeedRequest.read(it, VERSION));
+  }
+
+  @Test
+  void aRequestOfAFollowerThatReadsTheBucket() {
+    assertSentAs(
+        new ReplicaSeedRequest().topicId(ID).partition(3).leaderEpoch(4).readsBucket(true),
+        ID_BYTES + "00000003 00000004 00 00 01 00 01 01",
+        it -> ReplicaSeedRequest.read(it, VERSION));
+  }
+
+  @Test
+  void theLocalStartOfAReplica() {
+    assertSentAs(
+        new ReplicaSeedResponse().isPending(true).firstLocalOffset(2),
+        "01 01 0000000000000000 01 01 01 00 08 0000000000000002",
+        it -> ReplicaSeedResponse.read(it, VERSION));
   }
 
   /** The catalog and the producer snapshot have their stored formats. */

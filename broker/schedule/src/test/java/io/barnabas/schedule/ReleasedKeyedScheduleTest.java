@@ -77,6 +77,20 @@ class ReleasedKeyedScheduleTest {
         .containsOnly(new IdTable.Id(0x70f598499a64a146L, 0x5a4939c71dbf226bL));
   }
 
+  /** Since 0.7.0. A release that reads these differently revives cancelled records. */
+  @Test
+  void everySpellingOfAnId() {
+    assertThat(
+            List.of(
+                "\"258\"",
+                "\"\\u003258\"",
+                "{\"headerValue\":\"IjI1OCI=\",\"untrustedType\":\"shop.Id\"}",
+                "\0\0\1\2",
+                "\0\0\0\0\0\0\1\2"))
+        .map(it -> ScheduleHeaders.id(UTF_8.encode(it)))
+        .containsOnly(UTF_8.encode("258"));
+  }
+
   /** Leaders send these bits to each other. Each partition is that of one partitioner. */
   @Test
   void thePlacementOfAKey() {

@@ -21,7 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tagged fields in which the nodes of 0.4.0 to 0.6.0 report to other nodes, consoles and tools.
+ * The tagged fields in which the nodes of 0.4.0 to 0.7.0 report to other nodes, consoles and tools.
  * These bytes never change.
  */
 class ReleasedStatusWireTest {
@@ -68,6 +68,46 @@ class ReleasedStatusWireTest {
             .unknownTaggedFields(List.of(text(10_001, "a 1 true /b c\nd 2 false /e")));
     assertThat(times.response()).isEqualTo(response);
     assertThat(SyncTimes.in(response)).isEqualTo(times);
+  }
+
+  @Test
+  void theSyncTimesAfterAProbe() {
+    var request = new DescribeLogDirsRequest().unknownTaggedFields(List.of(text(10_001, "\0")));
+    assertThat(SyncTimes.requestAfterProbe().unknownTaggedFields())
+        .isEqualTo(request.unknownTaggedFields());
+    assertThat(SyncTimes.wantsProbeFirst(request)).isTrue();
+    assertThat(SyncTimes.wantsProbeFirst(SyncTimes.request())).isFalse();
+
+    var times =
+        new SyncTimes(List.of(new SyncTimes.Directory("a", 1, false, "/b")), List.of("a", "c"));
+    var response =
+        new DescribeLogDirsResponse()
+            .unknownTaggedFields(List.of(text(10_001, "a 1 false /b\ncalm a\ncalm c")));
+    assertThat(times.response()).isEqualTo(response);
+    assertThat(SyncTimes.in(response)).isEqualTo(times);
+  }
+
+  @Test
+  void theCommitTimesOfTheDisks() {
+    var uses = List.of(new DiskUsage.Use("journal", 1, 2));
+    var disks =
+        List.of(
+            new DiskUsage("/a b", DiskUsage.IOPS, uses, new DiskUsage.Syncs(3, 4)),
+            new DiskUsage("/c", "", List.of(), new DiskUsage.Syncs(5, 6)));
+    String lines = "IOPS journal:1:2;syncs=3/4 /a b\n ;syncs=5/6 /c";
+    var response = new DescribeLogDirsResponse().unknownTaggedFields(List.of(text(10_002, lines)));
+    assertThat(DiskUsage.response(disks)).isEqualTo(response);
+    assertThat(DiskUsage.in(response)).isEqualTo(disks);
+  }
+
+  @Test
+  void theFactsOfANode() {
+    var facts = new NodeFacts("0.7.0", 1, 2);
+    var response =
+        new DescribeClusterResponse()
+            .unknownTaggedFields(List.of(text(10_000, "a"), text(10_001, "0.7.0\n1\n2")));
+    assertThat(facts.addTo(new TaskStatus(List.of("a")).response())).isEqualTo(response);
+    assertThat(NodeFacts.in(response)).contains(facts);
   }
 
   @Test

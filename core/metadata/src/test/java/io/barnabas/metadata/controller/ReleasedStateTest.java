@@ -26,7 +26,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Pins the cluster state entries that 0.4.0 to 0.6.0 added, and the tagged fields that their
+ * Pins the cluster state entries that 0.4.0 to 0.7.0 added, and the tagged fields that their
  * brokers send to a controller. These must never change.
  */
 class ReleasedStateTest {
@@ -106,6 +106,8 @@ class ReleasedStateTest {
   @Test
   void theConditionOfADirectoryAssignment() {
     assertThat(ReplicaDirectories.ifSpare(Remainder.TWO)).isEqualTo(field(10_000, ""));
+    assertThat(ReplicaDirectories.ifSpare(Remainder.MINIMUM)).isEqualTo(field(10_001, ""));
+    assertThat(ReplicaDirectories.ifSpare(Remainder.ONE)).isEqualTo(field(10_002, ""));
   }
 
   @Test
