@@ -65,7 +65,8 @@ class KeepData {
       cluster.format(release);
       cluster.start(release);
       writeMetadata(cluster);
-      new KeptSchemas(cluster).write();
+      KeptSchemas schemas = new KeptSchemas(cluster);
+      schemas.write();
       if (cluster.hasShareGroups()) {
         new KeptShareGroup(cluster).write();
       }
@@ -73,6 +74,7 @@ class KeepData {
       KeptCleanedLog cleaned = new KeptCleanedLog(cluster);
       cleaned.write();
       KeptHistory history = new KeptHistory(cluster, folder);
+      schemas.awaitClaim();
       history.writeLag(KeptCleanedLog.PARTITION);
       new KeptSchedule(cluster).write();
       new KeptSummary(cluster).write(folder);
@@ -95,9 +97,13 @@ class KeepData {
       writeTransactions(cluster);
       bucket.awaitBackup();
       history.awaitSamples();
+      bucket.checkRetentionFlags();
       if (mode == Mode.ZOOKEEPER) {
         cluster.shutDownCleanly();
       }
+    }
+    if (mode == Mode.SINGLE) {
+      new KeptCrash(folder).write(release);
     }
     pack(folder, archive);
   }
@@ -136,7 +142,7 @@ class KeepData {
     String tar =
         "cd \"$0\"; tar -czf \"$1\" --sparse --owner=0 --group=0 --exclude=disk-reserve"
             + " first-sample earlier-point links.json bucket"
-            + " */data source/*/data $(find * -name version-2)";
+            + " */data */node-1/data $(find * -name version-2)";
     Command packed =
         Command.run("", List.of("sh", "-ec", tar, "" + folder, "" + archive.toAbsolutePath()));
     assertThat(packed.exitCode()).as(packed.errors()).isZero();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.conformance.release.KeptCluster.Mode;
+import io.barnabas.log.LocalTier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -184,16 +185,13 @@ final class KeptBucket {
         .formatted(partition, cluster.offset(partition, OffsetSpec.latest()));
   }
 
-  /**
-   * Repeats a restore dry run until it prints the line. Uses the tool of the nodes' release,
-   * because the 0.3.0 tool cannot read restore points.
-   */
+  /** Repeats a restore dry run until it prints the line. */
   private String awaitInBackup(String line, String options) throws IOException {
     String dryRun = "restore --dry-run --config " + cluster.propertiesFile() + options;
     AtomicReference<String> output = new AtomicReference<>("");
     Eventually.holds(
-        () -> output.updateAndGet(_ -> cluster.barnabasOfNodes(dryRun).output()).contains(line),
-        () -> cluster.barnabasOfNodes(dryRun));
+        () -> output.updateAndGet(_ -> cluster.barnabas(dryRun).output()).contains(line),
+        () -> cluster.barnabas(dryRun));
     return output.get();
   }
 
@@ -218,18 +216,17 @@ final class KeptBucket {
     appendAndAwaitOffload(round);
     checkTiered(round);
     awaitBackupOf(COMPACTED);
-    // Keep writing: 0.3.0 increments the bucket's sequence number only on an append at least a
-    // second after the previous increment.
-    try (var producer = cluster.producer(Map.of())) {
-      var again = new ProducerRecord<>(COMPACTED.topic(), "round", "" + round);
-      Eventually.holds(
-          () -> {
-            var _ = producer.send(again);
-            return keys("sequence").getLast().compareTo(sequence) > 0;
-          },
-          () -> keys("sequence"));
-    }
+    Eventually.holds(
+        () -> keys("sequence").getLast().compareTo(sequence) > 0, () -> keys("sequence"));
     assertThat(keys("owner")).isEqualTo(owners);
+  }
+
+  /** Checks that each replica has noted its offloading, under the name that is looked for now. */
+  void checkRetentionFlags() {
+    for (int node = 1; node <= cluster.mode().nodes; node++) {
+      Path replica = bucket.resolveSibling("node-" + node).resolve("data", TIERED.toString());
+      assertThat(replica.resolve(LocalTier.COMPLETE_FLAG)).isEmptyFile();
+    }
   }
 
   private void checkTiered(int round) {

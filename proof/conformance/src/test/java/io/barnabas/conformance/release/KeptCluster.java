@@ -9,11 +9,9 @@ import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.broker.Ports;
-import io.barnabas.conformance.broker.Tools;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.conformance.zookeeper.Ensemble;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -61,8 +59,6 @@ final class KeptCluster implements AutoCloseable {
       "org.apache.kafka.common.security.scram.ScramLoginModule required username=%s password=%s;"
           .formatted(USER, PASSWORD);
 
-  private static final String BARNABAS = "io.barnabas.cli.front.BarnabasCommand";
-
   enum Mode {
     SINGLE(1),
     KRAFT(3),
@@ -90,7 +86,6 @@ final class KeptCluster implements AutoCloseable {
   private final Optional<Ensemble> ensemble;
   private final List<BrokerProcess> processes = new ArrayList<>();
   private final Map<Integer, String> sessions = new HashMap<>();
-  private Make nodes = Make.barnabas();
   private Make tools = Make.barnabas();
 
   KeptCluster(Path folder, Mode mode, UnaryOperator<BrokerSettings> adjustment) throws IOException {
@@ -113,7 +108,6 @@ final class KeptCluster implements AutoCloseable {
 
   /** Starts all nodes except the spare broker. */
   void start(Make make) throws IOException {
-    nodes = make;
     tools = make;
     for (int id = 1; id <= mode.nodes; id++) {
       processes.add(BrokerProcess.launch(settings(id).madeBy(make)));
@@ -146,30 +140,14 @@ final class KeptCluster implements AutoCloseable {
     tools = make;
   }
 
-  /** Runs a tool with arguments that are separated by spaces. */
-  Command tool(String mainClass, String arguments) {
-    return tool(tools, mainClass, arguments);
-  }
-
-  private static Command tool(Make make, String mainClass, String arguments) {
-    List<String> words = List.of(arguments.split(" "));
-    try {
-      return make instanceof PreviousRelease release
-          ? release.tool(mainClass, words)
-          : Tools.ofBarnabas(mainClass, words);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   /** Runs {@code bin/barnabas}. */
   Command barnabas(String arguments) {
-    return tool(BARNABAS, arguments);
+    return new KeptTools(tools).barnabas(arguments);
   }
 
-  /** Runs {@code bin/barnabas} of the release that the nodes are running. */
-  Command barnabasOfNodes(String arguments) {
-    return tool(nodes, BARNABAS, arguments);
+  /** Runs {@code kafka-cluster-mirrors.sh} against this cluster. */
+  Command mirrors(String options) {
+    return new KeptTools(tools).mirrors("--bootstrap-server " + bootstrapServers() + " " + options);
   }
 
   /** Asserts that the command succeeded, and returns its output. */
@@ -186,7 +164,6 @@ final class KeptCluster implements AutoCloseable {
 
   /** Does a rolling restart onto another release. Waits for full ISRs before each node. */
   void rollTo(Make make) throws IOException {
-    nodes = make;
     tools = make;
     for (int id = 1; id <= processes.size(); id++) {
       awaitInSync();

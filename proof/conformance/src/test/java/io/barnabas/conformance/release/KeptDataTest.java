@@ -4,6 +4,7 @@ import static io.barnabas.conformance.release.KeepData.CODECS;
 import static io.barnabas.conformance.release.KeepData.GROUP;
 import static io.barnabas.conformance.release.KeepData.PARTITION;
 import static io.barnabas.conformance.release.KeptCluster.outputOf;
+import static java.util.stream.Collectors.toUnmodifiableSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.broker.BrokerSettings;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -37,7 +39,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -51,15 +52,23 @@ class KeptDataTest {
   private static final Set<String> BEFORE_0_6_0 =
       Set.of(PreviousRelease.FIRST, "0b32389a", "cde3cb18", "b3c6d5f2", "3954c617");
 
+  /** The archives of all other releases must have the barriers, the claim and a crashed node. */
+  private static final Set<String> BEFORE_0_7_0 =
+      Stream.concat(BEFORE_0_6_0.stream(), Stream.of("bebd81a3")).collect(toUnmodifiableSet());
+
   /**
    * The restores run beside the other cases, but one at a time, or they would starve each other.
    */
   private static final String RESTORES = "restores of kept data";
 
+  private static final String OWNER = KeptBucket.FOLDER + "/owner/";
+  private static final String POINTS = KeptBucket.FOLDER + "/backup/points/";
+
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path folder;
 
   private boolean hasFormatsOf060;
+  private boolean hasFormatsOf070;
   private boolean hasSeededReplicas;
   private KeptSource source;
 
@@ -83,9 +92,9 @@ class KeptDataTest {
 
   /** Returns every release's single-node archive, and the latest release's cluster archives. */
   static List<Path> usualArchives() throws IOException {
-    String last = PreviousRelease.ofRollingUpgrades().getLast();
+    String last = PreviousRelease.name();
     return archives().stream()
-        .filter(it -> modeOf(it) == Mode.SINGLE || last.startsWith(commitOf(it)))
+        .filter(it -> modeOf(it) == Mode.SINGLE || last.equals(commitOf(it)))
         .toList();
   }
 
@@ -98,34 +107,22 @@ class KeptDataTest {
     return archive.getFileName().toString().split("-", 2)[0];
   }
 
-  static Stream<Path> bucketsOfSingleNodes() throws IOException {
-    return archivesWithABucket().stream().filter(it -> modeOf(it) == Mode.SINGLE);
+  static List<Path> bucketsOfSingleNodes() throws IOException {
+    return archivesWith(OWNER, it -> modeOf(it) == Mode.SINGLE);
   }
 
-  static Stream<Path> bucketsOfClusters() throws IOException {
-    return archivesWithABucket().stream().filter(it -> modeOf(it) != Mode.SINGLE);
+  static List<Path> bucketsOfClusters() throws IOException {
+    return archivesWith(OWNER, it -> modeOf(it) != Mode.SINGLE);
   }
 
-  static Stream<Path> usualRestorePoints() throws IOException {
-    return archivesWithRestorePoints().stream().filter(usualArchives()::contains);
+  static List<Path> restorePointsOfEarlierReleases() throws IOException {
+    String last = PreviousRelease.name();
+    return archivesWith(POINTS, it -> !last.equals(commitOf(it)));
   }
 
-  static Stream<Path> restorePointsOfEarlierClusters() throws IOException {
-    List<Path> usual = usualArchives();
-    return archivesWithRestorePoints().stream().filter(it -> !usual.contains(it));
-  }
-
-  private static List<Path> archivesWithRestorePoints() throws IOException {
-    return archivesWith(KeptBucket.FOLDER + "/backup/points/");
-  }
-
-  private static List<Path> archivesWithABucket() throws IOException {
-    return archivesWith(KeptBucket.FOLDER + "/owner/");
-  }
-
-  private static List<Path> archivesWith(String path) throws IOException {
+  private static List<Path> archivesWith(String path, Predicate<Path> wanted) throws IOException {
     List<Path> found = new ArrayList<>();
-    for (Path archive : archives()) {
+    for (Path archive : archives().stream().filter(wanted).toList()) {
       String names = outputOf(Command.run("", List.of("tar", "-ztf", archive.toString())));
       if (names.contains(path)) {
         found.add(archive);
@@ -134,14 +131,14 @@ class KeptDataTest {
     return found;
   }
 
-  static Stream<Arguments> archivesOfRollingUpgrades() throws IOException {
-    List<Path> all = archives();
-    return PreviousRelease.ofRollingUpgrades().stream()
-        .flatMap(
-            commit ->
-                all.stream()
-                    .filter(it -> commit.startsWith(commitOf(it)))
-                    .map(archive -> Arguments.of(archive, commit)));
+  static Stream<Path> archivesOfThePreviousRelease() throws IOException {
+    String last = PreviousRelease.name();
+    return archives().stream().filter(it -> last.equals(commitOf(it)));
+  }
+
+  static Stream<Path> archivesWithACrashedNode() throws IOException {
+    return archives().stream()
+        .filter(it -> modeOf(it) == Mode.SINGLE && !BEFORE_0_7_0.contains(commitOf(it)));
   }
 
   @ParameterizedTest(allowZeroInvocations = true)
@@ -176,12 +173,33 @@ class KeptDataTest {
     }
   }
 
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("archivesWithACrashedNode")
+  void aCompactedJournalFileIsReplayed(Path archive) throws Exception {
+    extract(archive);
+    new KeptCrash(folder).recoverAndCheck();
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("archivesWithACrashedNode")
+  void aCrashedNodeIsPreparedForKafka(Path archive) throws Exception {
+    extract(archive);
+    new KeptCrash(folder).rollBackAndCheck();
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("archivesWithACrashedNode")
+  void aNodeThatWasPreparedForKafkaIsTakenOverAgain(Path archive) throws Exception {
+    extract(archive);
+    new KeptCrash(folder).takeOverAndCheck();
+  }
+
   @Tag("long")
   @Timeout(1200)
-  @ParameterizedTest
-  @MethodSource("archivesOfRollingUpgrades")
-  void isUpgradedAndRolledBackNodeByNode(Path archive, String commit) throws Exception {
-    Make previous = PreviousRelease.build(commit);
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("archivesOfThePreviousRelease")
+  void isUpgradedAndRolledBackNodeByNode(Path archive) throws Exception {
+    Make previous = PreviousRelease.build();
     try (KeptCluster cluster = unpack(archive)) {
       start(cluster, previous);
       cluster.rollTo(Make.barnabas());
@@ -211,16 +229,16 @@ class KeptDataTest {
 
   @Execution(ExecutionMode.CONCURRENT)
   @ResourceLock(RESTORES)
-  @ParameterizedTest
-  @MethodSource("usualRestorePoints")
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("archivesOfThePreviousRelease")
   void isRestoredToAnEarlierPoint(Path archive) throws Exception {
     restoreEarlierPointAndCheck(archive);
   }
 
   @Tag("long")
   @ParameterizedTest(allowZeroInvocations = true)
-  @MethodSource("restorePointsOfEarlierClusters")
-  void aClusterOfAnEarlierReleaseIsRestoredToAnEarlierPoint(Path archive) throws Exception {
+  @MethodSource("restorePointsOfEarlierReleases")
+  void anEarlierReleaseIsRestoredToAnEarlierPoint(Path archive) throws Exception {
     restoreEarlierPointAndCheck(archive);
   }
 
@@ -300,6 +318,9 @@ class KeptDataTest {
     if (hasFormatsOf060) {
       new KeptSummary(cluster).writeOnAndCheck(round);
     }
+    if (hasFormatsOf070) {
+      new KeptSchemas(cluster).checkClaim();
+    }
     if (hasSeededReplicas) {
       new KeptSeededReplicas(cluster, folder).writeOnAndCheck(round);
     }
@@ -333,6 +354,23 @@ class KeptDataTest {
     if (hasSeededReplicas) {
       new KeptSeededReplicas(cluster, folder).checkFolders();
     }
+    if (hasFormatsOf070) {
+      KeptSchemas.checkClaimIsIn(folder, cluster.mode());
+      new KeptBucket(cluster, folder).checkRetentionFlags();
+      checkBarriers(cluster);
+    }
+  }
+
+  /** After the clean shutdown with ZooKeeper, the tiered topic has kept the barrier up. */
+  private void checkBarriers(KeptCluster cluster) {
+    for (int id = 1; id <= cluster.mode().nodes; id++) {
+      KeptBarriers barriers = new KeptBarriers(folder.resolve("node-" + id, "data"));
+      if (cluster.mode() == Mode.ZOOKEEPER) {
+        assertThat(barriers.inLogDirectory()).isEmptyDirectory();
+      } else {
+        barriers.assertRaised();
+      }
+    }
   }
 
   /**
@@ -350,6 +388,7 @@ class KeptDataTest {
   private void extract(Path archive) throws IOException {
     outputOf(Command.run("", List.of("tar", "-zxf", archive.toString(), "-C", folder.toString())));
     hasFormatsOf060 = !BEFORE_0_6_0.contains(commitOf(archive));
+    hasFormatsOf070 = !BEFORE_0_7_0.contains(commitOf(archive));
     hasSeededReplicas = hasFormatsOf060 && modeOf(archive) != Mode.SINGLE;
   }
 
@@ -441,8 +480,6 @@ class KeptDataTest {
     assertThat(configs.get("retention.ms").value()).isEqualTo("-1");
     assertThat(offsets.get(PARTITION).offset()).isEqualTo(2);
     assertThat(admin.describeAcls(AclBindingFilter.ANY).values().get())
-        // After a rollback, the earlier release lists the schema registry's claim too.
-        .filteredOn(it -> !it.entry().principal().equals("Registry:_schemas"))
         .containsExactly(KeepData.ACL);
   }
 }

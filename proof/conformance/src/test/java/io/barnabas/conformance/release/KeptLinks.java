@@ -201,11 +201,12 @@ final class KeptLinks {
   void writePromotions() throws IOException {
     source.cluster().shutDownCleanly();
     run("--mirror east --failover --topics " + FAILED_OVER);
-    assertThat(attempt("--mirror east --cutover --timeout 1 --topics " + DRAINING).errors())
+    assertThat(cluster.mirrors("--mirror east --cutover --timeout 1 --topics " + DRAINING).errors())
         .contains("stays pending");
     if (hasSpare) {
       String topics = String.join(",", unfinished());
-      assertThat(attempt("--mirror east --failover --timeout 1 --topics " + topics).errors())
+      assertThat(
+              cluster.mirrors("--mirror east --failover --timeout 1 --topics " + topics).errors())
           .contains("failover continues");
       await(links -> state(links, SEALING).equals("SEALING"));
       assertThat(state(describe(), STOPPING)).isEqualTo("STOPPING");
@@ -361,7 +362,7 @@ final class KeptLinks {
 
   /** Ignores the exit code, which is 1 while a partition has failed or the source is down. */
   private JsonNode describe() {
-    Command described = attempt("--describe --json");
+    Command described = cluster.mirrors("--describe --json");
     assertThat(described.output()).as("%s", described).startsWith("[");
     try {
       return JSON.readTree(described.output());
@@ -371,12 +372,6 @@ final class KeptLinks {
   }
 
   private void run(String options) {
-    outputOf(attempt(options));
-  }
-
-  private Command attempt(String options) {
-    return cluster.tool(
-        "io.barnabas.cli.mirrors.ClusterMirrorsCommand",
-        "--bootstrap-server " + cluster.bootstrapServers() + " " + options);
+    outputOf(cluster.mirrors(options));
   }
 }

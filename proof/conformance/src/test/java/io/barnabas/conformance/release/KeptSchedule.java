@@ -64,6 +64,8 @@ final class KeptSchedule {
       send(producer, "replacement", NOW, "schedule-id=a");
       send(producer, "cancelled by id", PAST, "schedule-id=b");
       send(producer, "cancellation", "schedule-cancel=b");
+      send(producer, "cancelled in another spelling", PAST, "schedule-id=\"c\"");
+      send(producer, "cancellation", "schedule-cancel=c");
       long offset = send(producer, "cancelled by offset", PAST);
       send(producer, "cancellation", "schedule-done=" + offset);
     }

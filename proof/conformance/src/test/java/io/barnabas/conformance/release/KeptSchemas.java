@@ -4,13 +4,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.barnabas.conformance.group.Eventually;
+import io.barnabas.conformance.release.KeptCluster.Mode;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 
-/** A subject of each schema type, a subject's compatibility level, and a soft-deleted subject. */
+/**
+ * A subject of each schema type, a subject's compatibility level, and a soft-deleted subject. Since
+ * 0.7.0, also the registry's claim on its topic.
+ */
 final class KeptSchemas {
   private static final JsonMapper JSON = new JsonMapper();
+
+  private static final AclBinding CLAIM =
+      new AclBinding(
+          new ResourcePattern(ResourceType.USER, "Registry:_schemas", PatternType.LITERAL),
+          new AccessControlEntry(
+              "Registry:_schemas", "*", AclOperation.DESCRIBE_TOKENS, AclPermissionType.ALLOW));
 
   private record Schema(String subject, String type, String text) {}
 
@@ -40,6 +61,27 @@ final class KeptSchemas {
     register(DELETED);
     ask("DELETE", "/subjects/" + DELETED.subject(), "");
     ask("PUT", "/config/avro", "{\"compatibility\": \"FULL\"}");
+  }
+
+  void awaitClaim() {
+    Eventually.holds(() -> !acls(CLAIM.toFilter()).isEmpty(), () -> "_schemas is not claimed");
+  }
+
+  /** To be called before the nodes start, because a registry makes a missing claim again. */
+  static void checkClaimIsIn(Path folder, Mode mode) throws IOException {
+    String store = mode == Mode.ZOOKEEPER ? "version-2" : "__cluster_metadata-0";
+    assertThat(KeptFiles.containing(folder, CLAIM.entry().principal()))
+        .anyMatch(it -> it.getParent().endsWith(store));
+  }
+
+  /** A node lists every ACL but the one that it takes for the claim. */
+  void checkClaim() {
+    assertThat(acls(CLAIM.toFilter())).containsExactly(CLAIM);
+    assertThat(acls(AclBindingFilter.ANY)).doesNotContain(CLAIM);
+  }
+
+  private Collection<AclBinding> acls(AclBindingFilter filter) {
+    return cluster.ask(admin -> admin.describeAcls(filter).values());
   }
 
   /** Checks that existing schemas keep their ids, and that no id is reused. */

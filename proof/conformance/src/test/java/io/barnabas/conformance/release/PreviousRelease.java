@@ -29,9 +29,9 @@ public record PreviousRelease(Path home) implements Make {
   /** 0.5.0, for the tests of its upgrade steps too. */
   public static final String FIRST_WITH_SCHEDULING = "3954c6176e94fe9371680c63d200304314cace2a";
 
-  /** The commits of the releases from which tests upgrade a running cluster. */
+  /** A node shares a cluster with the previous release, and with no older one. */
   public static List<String> ofRollingUpgrades() throws IOException {
-    return List.of(FIRST_WITH_A_BUCKET, FIRST_WITH_RESTORE_POINTS, FIRST_WITH_SCHEDULING, commit());
+    return List.of(commit());
   }
 
   /** Returns the latest release's short commit hash, as used in the names of its archived files. */
