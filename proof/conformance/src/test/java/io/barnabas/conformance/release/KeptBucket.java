@@ -216,8 +216,16 @@ final class KeptBucket {
     appendAndAwaitOffload(round);
     checkTiered(round);
     awaitBackupOf(COMPACTED);
-    Eventually.holds(
-        () -> keys("sequence").getLast().compareTo(sequence) > 0, () -> keys("sequence"));
+    // Keep writing: an idle cluster increments the bucket's sequence number only after minutes.
+    try (var producer = cluster.producer(Map.of())) {
+      var again = new ProducerRecord<>(COMPACTED.topic(), "round", "" + round);
+      Eventually.holds(
+          () -> {
+            var _ = producer.send(again);
+            return keys("sequence").getLast().compareTo(sequence) > 0;
+          },
+          () -> keys("sequence"));
+    }
     assertThat(keys("owner")).isEqualTo(owners);
   }
 

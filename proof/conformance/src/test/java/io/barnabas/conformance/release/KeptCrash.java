@@ -7,6 +7,7 @@ import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.conformance.release.KeptCluster.Mode;
+import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -57,8 +58,10 @@ final class KeptCrash {
       node.start(release);
       node.send(BUSY.topic(), FILLER);
       Eventually.holds(
-          () -> !Files.exists(data(CRASHED).resolve("1.journal")) && hasCompactedFile(),
-          () -> List.of(data(CRASHED).toFile().list()));
+          () ->
+              !Files.exists(data(CRASHED).resolve("1.journal"))
+                  && journalFiles().stream().anyMatch(KeptCrash::isCompacted),
+          this::journalFiles);
     }
     // The segment was never synced, so a power cut may leave it empty.
     Files.delete(segment);
@@ -131,9 +134,10 @@ final class KeptCrash {
     new KeptBarriers(data(name)).assertLifted();
   }
 
-  private boolean hasCompactedFile() {
+  private List<Path> journalFiles() {
     return Stream.of(data(CRASHED).toFile().listFiles((_, name) -> name.endsWith(".journal")))
-        .anyMatch(it -> isCompacted(it.toPath()));
+        .map(File::toPath)
+        .toList();
   }
 
   private static boolean isCompacted(Path file) {

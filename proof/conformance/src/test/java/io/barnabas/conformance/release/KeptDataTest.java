@@ -133,6 +133,7 @@ class KeptDataTest {
 
   static Stream<Path> archivesOfThePreviousRelease() throws IOException {
     String last = PreviousRelease.name();
+    assertThat(KeptCluster.ARCHIVES.resolve(last + "-single.tgz")).exists();
     return archives().stream().filter(it -> last.equals(commitOf(it)));
   }
 

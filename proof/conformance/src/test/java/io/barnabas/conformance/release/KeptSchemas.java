@@ -71,7 +71,7 @@ final class KeptSchemas {
   static void checkClaimIsIn(Path folder, Mode mode) throws IOException {
     String store = mode == Mode.ZOOKEEPER ? "version-2" : "__cluster_metadata-0";
     assertThat(KeptFiles.containing(folder, CLAIM.entry().principal()))
-        .anyMatch(it -> it.getParent().endsWith(store));
+        .anyMatch(it -> it.toString().contains("/" + store + "/"));
   }
 
   /** A node lists every ACL but the one that it takes for the claim. */
