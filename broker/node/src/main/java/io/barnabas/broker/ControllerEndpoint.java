@@ -7,16 +7,20 @@ import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.cluster.ControllerIdentity;
 import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.broker.cluster.OlderNodes;
 import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.controller.SharedListener;
 import io.barnabas.broker.metrics.CountedListener;
 import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.broker.request.ApiTable;
+import io.barnabas.broker.request.ProduceRule;
+import io.barnabas.broker.request.RequestHook;
 import io.barnabas.broker.security.ClientService;
 import io.barnabas.broker.security.Entrance;
 import io.barnabas.broker.security.Network;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.Listener;
+import io.barnabas.config.acl.Operation;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Shard;
@@ -27,7 +31,12 @@ import io.barnabas.metadata.session.Balancer;
 import io.barnabas.metadata.session.BrokerSessions;
 import io.barnabas.metadata.session.LeaderBalance;
 import io.barnabas.metadata.session.TopicGrowth;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.message.BrokerHeartbeatRequest;
+import io.barnabas.protocol.message.VoteRequest;
+import io.barnabas.protocol.message.VoteResponse;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -144,15 +153,16 @@ final class ControllerEndpoint implements ClusterMember.Door {
     }
     ApiTable table =
         ServedApis.of(
-            new ControllerParts(
-                config,
-                home,
-                image::get,
-                new ControllerClient(home, controller),
-                AccessControl.ofController(config.authorizer(), image::get, audit)
-                    .with(network.plugins(), network.plugins().authorizer()),
-                sessions,
-                quorum.store()));
+                new ControllerParts(
+                    config,
+                    home,
+                    image::get,
+                    new ControllerClient(home, controller),
+                    AccessControl.ofController(config.authorizer(), image::get, audit)
+                        .with(network.plugins(), network.plugins().authorizer()),
+                    sessions,
+                    quorum.store()))
+            .with(refusing(quorum.olderNodes()), ProduceRule.NONE);
     Entrance entrance = new Entrance(config, image::get, network);
     Entrance.Service service =
         new WatchedService(
@@ -173,6 +183,31 @@ final class ControllerEndpoint implements ClusterMember.Door {
         network,
         listener ->
             new CountedListener(listener.name(), this::metricsOf, entrance.of(listener, service)));
+  }
+
+  /** An older node may still follow the metadata, from which it learns that it is fenced. */
+  private static List<RequestHook<?>> refusing(OlderNodes older) {
+    return List.of(
+        new RequestHook<BrokerHeartbeatRequest>(
+            ApiKey.BROKER_HEARTBEAT,
+            (call, next) -> {
+              if (older.refuses(call.request().brokerId())) {
+                call.request().wantFence(true);
+              }
+              next.handle(call);
+            }),
+        new RequestHook<VoteRequest>(
+            ApiKey.VOTE,
+            (call, next) -> {
+              if (call.rights().coverCluster(Operation.CLUSTER_ACTION)
+                  && call.request().topics().stream()
+                      .flatMap(it -> it.partitions().stream())
+                      .anyMatch(it -> older.refuses(it.replicaId()))) {
+                call.answer(new VoteResponse().errorCode(ErrorCode.BROKER_NOT_AVAILABLE.code()));
+              } else {
+                next.handle(call);
+              }
+            }));
   }
 
   /**

@@ -343,7 +343,7 @@ final class RaftNode implements RaftThread.Pollable {
 
   /** Any thread: the library guards its history of voters with a lock. */
   boolean isVoter(int nodeId) {
-    return client().voterNode(nodeId, listener()).isPresent();
+    return client != null && client.voterNode(nodeId, listener()).isPresent();
   }
 
   void upgradeKraftVersion(int epoch, boolean validateOnly) {

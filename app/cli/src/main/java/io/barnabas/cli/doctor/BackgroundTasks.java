@@ -7,6 +7,7 @@ import io.barnabas.client.network.ConnectionException;
 import io.barnabas.console.cluster.QuorumProbe;
 import io.barnabas.observability.status.ClusterHealth;
 import io.barnabas.observability.status.NodeFacts;
+import io.barnabas.observability.status.NodeRelease;
 import io.barnabas.observability.status.TaskStatus;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeClusterResponse;
@@ -50,7 +51,7 @@ record BackgroundTasks(Cluster cluster, ClusterFaults faults) {
     return log.currentVoters().stream().map(it -> it.replicaId()).sorted().toList();
   }
 
-  /** Tries each broker in turn, because older brokers can't forward the request to the node. */
+  /** Tries each broker in turn, because Kafka's brokers can't forward the request to the node. */
   private List<Finding> of(int node, List<Integer> brokers) {
     String unchecked = "The tasks of node " + node + " were not checked: ";
     Finding why = Finding.warning(unchecked + "it does not respond.");
@@ -58,17 +59,18 @@ record BackgroundTasks(Cluster cluster, ClusterFaults faults) {
       try {
         var response = cluster.ask(broker, TaskStatus.request(node), DescribeClusterResponse.class);
         ServerErrorException.check(response.errorCode(), response.errorMessage());
+        Optional<String> refusal = NodeRelease.refusal(node, Optional.empty(), response);
+        if (refusal.isPresent()) {
+          return List.of(Finding.fault(refusal.get() + "."));
+        }
         Optional<TaskStatus> status = TaskStatus.in(response);
         if (status.isPresent()) {
           return Stream.concat(
-                  Stream.of(check(node, NodeFacts.in(response))),
+                  NodeFacts.in(response).map(it -> check(node, it)).stream(),
                   findings(node, status.get()).stream())
               .toList();
         }
-        why =
-            Finding.warning(
-                unchecked
-                    + "that needs Barnabas 0.4 or later, and it runs Apache Kafka or an earlier release.");
+        why = Finding.warning(unchecked + "it runs Apache Kafka.");
       } catch (ClientException e) {
         if (e instanceof ConnectionException
             || ServerErrorException.isAmong(e, ErrorCode.NETWORK_EXCEPTION)) {
@@ -80,14 +82,11 @@ record BackgroundTasks(Cluster cluster, ClusterFaults faults) {
     return List.of(why);
   }
 
-  private static Finding check(int node, Optional<NodeFacts> facts) {
-    if (facts.isEmpty()) {
-      return Finding.good("Node " + node + " runs a release of Barnabas from 0.4.0 to 0.6.0.");
-    }
+  private static Finding check(int node, NodeFacts facts) {
     String text =
         "Node %d runs Barnabas %s, and may open %d files"
-            .formatted(node, facts.get().version(), facts.get().openFiles());
-    return facts.get().openFiles() < ENOUGH_FILES
+            .formatted(node, facts.version(), facts.openFiles());
+    return facts.openFiles() < ENOUGH_FILES
         ? Finding.warning(
             text
                 + ", connections among them. Raise that with ulimit -n, or LimitNOFILE in systemd.")

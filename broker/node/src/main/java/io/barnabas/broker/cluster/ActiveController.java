@@ -47,6 +47,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,6 +77,7 @@ public final class ActiveController implements ControllerLink {
   private final Controller own;
   private final BrokerSessions sessions;
   private final SharedStore store;
+  private final OlderNodes olderNodes;
 
   /** To the active controller. Responses come in order, so each kind has its own connection. */
   private final Map<Traffic, RequestChannel> channels = new EnumMap<>(Traffic.class);
@@ -178,6 +180,7 @@ public final class ActiveController implements ControllerLink {
     this.own = own;
     this.sessions = sessions;
     this.store = store;
+    this.olderNodes = new OlderNodes(this, config, network, tasks);
   }
 
   /** The shard on which it is to be used. */
@@ -210,6 +213,19 @@ public final class ActiveController implements ControllerLink {
 
   public SharedStore store() {
     return store;
+  }
+
+  public OlderNodes olderNodes() {
+    return olderNodes;
+  }
+
+  /** Where a registered controller of the quorum listens. */
+  public Optional<InetSocketAddress> addressOf(int controller) {
+    return Stream.ofNullable(image().controllers().get(controller))
+        .flatMap(it -> it.endPoints().stream())
+        .filter(it -> it.name().equals(config.cluster().quorum().listener()))
+        .map(it -> InetSocketAddress.createUnresolved(it.host(), it.port()))
+        .findFirst();
   }
 
   @Override

@@ -180,7 +180,7 @@ final class BrokerIdentity {
   private List<Feature> features() {
     return Stream.of(
             FeatureRange.ofThisRelease(),
-            List.of(JOURNAL, ClusterState.FEATURE, FeatureRange.groupAcls()),
+            List.of(OlderNodes.RELEASE, JOURNAL, ClusterState.FEATURE, FeatureRange.groupAcls()),
             optionalFeatures,
             diskFeatures,
             logDirs.directories().stream().anyMatch(LogDirectory::ignoresCase)

@@ -266,6 +266,7 @@ public final class ClusterMember {
         .thenCompose(_ -> openDoor(door))
         .thenCompose(_ -> door.awaitController(controller.open()))
         .thenApply(loaded -> TieredTopics.requireReadable(loaded, config))
+        .thenCompose(_ -> door.unlessAbandoned(requireNoOlderNode()))
         .thenCompose(_ -> door.unlessAbandoned(features.checkStart(controller.image())))
         .thenCompose(_ -> absent.settle())
         .thenCompose(_ -> strays(controller.image()).clear())
@@ -279,6 +280,12 @@ public final class ClusterMember {
         .thenCompose(_ -> beginEpochs())
         .thenCompose(_ -> clearWhatWentMeanwhile())
         .thenAccept(_ -> host(network));
+  }
+
+  private CompletionStage<Void> requireNoOlderNode() {
+    return controller instanceof ActiveController cluster
+        ? cluster.olderNodes().requireNone()
+        : Stages.done();
   }
 
   /** Cordons come first, since the same image may bring new partitions. */

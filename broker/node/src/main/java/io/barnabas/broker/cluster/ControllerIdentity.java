@@ -63,6 +63,7 @@ public final class ControllerIdentity {
                     Stream.concat(
                             FeatureRange.ofThisRelease().stream(),
                             Stream.of(
+                                OlderNodes.RELEASE,
                                 Tiering.FEATURE,
                                 MirrorLink.FEATURE,
                                 ClusterState.FEATURE,

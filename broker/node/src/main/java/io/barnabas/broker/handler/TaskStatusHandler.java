@@ -18,12 +18,10 @@ import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
-import io.barnabas.quorum.QuorumStore;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Handles requests for a {@link TaskStatus}. Clients can seldom reach a dedicated controller's
@@ -67,7 +65,7 @@ public record TaskStatusHandler(
   }
 
   private void passOn(Call<DescribeClusterRequest> call, int controller) {
-    Optional<InetSocketAddress> address = controllers.flatMap(it -> addressOf(it, controller));
+    Optional<InetSocketAddress> address = controllers.flatMap(it -> it.addressOf(controller));
     if (address.isEmpty()) {
       call.answer(refusal(ErrorCode.UNKNOWN_CONTROLLER_ID, "it is not a registered controller"));
       return;
@@ -91,14 +89,6 @@ public record TaskStatusHandler(
                       .unknownTaggedFields(response.unknownTaggedFields()));
           channel.close();
         });
-  }
-
-  private static Optional<InetSocketAddress> addressOf(ActiveController controllers, int id) {
-    return Stream.ofNullable(controllers.image().controllers().get(id))
-        .flatMap(it -> it.endPoints().stream())
-        .filter(it -> it.name().equals(((QuorumStore) controllers.store()).listenerName()))
-        .map(it -> InetSocketAddress.createUnresolved(it.host(), it.port()))
-        .findFirst();
   }
 
   private static DescribeClusterResponse refusal(ErrorCode error, String message) {

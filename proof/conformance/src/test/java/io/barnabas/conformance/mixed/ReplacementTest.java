@@ -19,8 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A cluster of Apache Kafka is replaced node by node and given back, while clients work. */
 @Tag("long")
@@ -49,11 +47,10 @@ class ReplacementTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("io.barnabas.conformance.release.PreviousRelease#ofRollingUpgrades")
+  @Test
   @Timeout(1200)
-  void anEarlierReleaseIsUpgradedAndRolledBack(String commit) throws Exception {
-    Make previous = PreviousRelease.build(commit);
+  void thePreviousReleaseIsUpgradedAndRolledBack() throws Exception {
+    Make previous = PreviousRelease.build();
     try (MixedCluster cluster = new MixedCluster(folder, BOTH, BOTH, BOTH).withFixedVoters()) {
       replaceAndGiveBack(cluster, previous);
     }

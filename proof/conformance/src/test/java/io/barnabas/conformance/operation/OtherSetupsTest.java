@@ -15,8 +15,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Looks after clusters over ssh that were set up in other ways than the manual's. */
 @Tag("long")
@@ -46,13 +44,12 @@ class OtherSetupsTest {
 
   @TempDir Path folder;
 
-  @ParameterizedTest
-  @MethodSource("io.barnabas.conformance.release.PreviousRelease#ofRollingUpgrades")
-  void anEarlierReleaseIsUpgradedUnderLoad(String commit) throws IOException {
+  @Test
+  void thePreviousReleaseIsUpgradedUnderLoad() throws IOException {
     String archive = System.getProperty("previous.archive");
     String install =
         archive == null
-            ? "cp -a '" + PreviousRelease.build(commit).home() + "' old"
+            ? "cp -a '" + PreviousRelease.build().home() + "' old"
             : "mkdir old; tar -zxf '" + archive + "' -C old --strip-components 1";
     try (Machines machines = new Machines(folder)) {
       machines.type(install);
@@ -75,6 +72,33 @@ class OtherSetupsTest {
             .contains("among 6 partitions")
             .doesNotContain("match", "Exception");
       }
+    }
+  }
+
+  @Test
+  void anOlderReleaseIsUpgradedOnlyWithAFullStop() throws IOException {
+    Path older = PreviousRelease.build("bebd81a3394bd58be874ed8f2bebbab95f5b31cb").home();
+    try (Machines machines = new Machines(folder)) {
+      String orders = " --bootstrap-server kafka1:9092 --topic orders";
+      machines.type("cp -a '" + older + "' old");
+      machines.name("kafka1", "kafka2", "kafka3");
+      machines.type(cluster("distribute --from old --config config/server.properties"));
+      machines.type(cluster("start"));
+      machines.type(CREATE);
+      machines.type("echo before | bin/kafka-console-producer.sh" + orders);
+      machines.type(cluster("distribute"));
+
+      assertThat(machines.refused(cluster("rolling-restart")))
+          .contains("Node 1 runs Barnabas 0.6.0,", "No node was stopped")
+          .doesNotContain("restarting");
+
+      PageCommands.under("docs/operations/upgrades.md", "### With a full stop")
+          .forEach(line -> machines.type(patient(line)));
+      assertThat(machines.type(cluster("status"))).doesNotContain("0.6.0");
+      assertThat(
+              machines.type(
+                  "bin/kafka-console-consumer.sh --from-beginning --max-messages 1" + orders))
+          .contains("before\n");
     }
   }
 

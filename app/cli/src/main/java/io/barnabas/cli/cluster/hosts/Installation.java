@@ -49,11 +49,15 @@ record Installation(Host host, Map<String, String> facts, String settings) {
     return (roles.isEmpty() ? "broker" : roles) + (host.hasZooKeeper() ? ",zookeeper" : "");
   }
 
+  /** The release in use; empty if it was installed by hand. */
+  Optional<String> release() {
+    return Optional.ofNullable(facts.get("version")).filter(it -> !it.isEmpty());
+  }
+
   /** The release in use, and the one that the next start takes. */
   String version() {
     String next = facts.getOrDefault("next", "");
-    return facts.getOrDefault("version", "")
-        + (next.isEmpty() ? "" : " (" + next + " after a restart)");
+    return release().orElse("") + (next.isEmpty() ? "" : " (" + next + " after a restart)");
   }
 
   Installation with(String otherSettings) {

@@ -8,6 +8,9 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigEntry;
 import io.barnabas.client.admin.LeaderElectionAdmin;
+import io.barnabas.observability.status.NodeRelease;
+import io.barnabas.observability.status.TaskStatus;
+import io.barnabas.protocol.message.DescribeClusterResponse;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +49,7 @@ public final class RollingRestartCommand implements Callable<Integer> {
     Fleet fleet = options.fleet(console);
     List<Installation> nodes = fleet.look().requireAll();
     try (Cluster cluster = fleet.client(nodes)) {
+      requireNoOlderNode(cluster, nodes);
       // A run that was broken off may have left a node stopped.
       fleet.start(nodes.stream().filter(node -> !node.isUp()).toList());
       HealthWatch watch = new HealthWatch(fleet, cluster, nodes);
@@ -61,6 +65,34 @@ public final class RollingRestartCommand implements Callable<Integer> {
     }
     fleet.say("All nodes are restarted, and all replicas are in sync.");
     return 0;
+  }
+
+  /** Otherwise the first node would be stopped, and then refuse to start. */
+  private static void requireNoOlderNode(Cluster cluster, List<Installation> nodes) {
+    nodes.stream()
+        .filter(node -> node.runs(Server.BARNABAS))
+        .sorted(Comparator.comparing(node -> !node.isBroker()))
+        .flatMap(node -> refusalOf(node, cluster).stream())
+        .findFirst()
+        .ifPresent(
+            why -> {
+              throw new ClientException(why + ". No node was stopped.");
+            });
+  }
+
+  /** A node that does not respond is left to the health checks, which come before any stop. */
+  private static Optional<String> refusalOf(Installation node, Cluster cluster) {
+    try {
+      var request = TaskStatus.request(node.id());
+      return NodeRelease.refusal(
+          node.id(),
+          node.release(),
+          node.isBroker()
+              ? cluster.ask(node.id(), request, DescribeClusterResponse.class)
+              : cluster.askAny(request, DescribeClusterResponse.class));
+    } catch (ClientException _) {
+      return Optional.empty();
+    }
   }
 
   /** The leader of the voters comes last, so that there is one election only. */
