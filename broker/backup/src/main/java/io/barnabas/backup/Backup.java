@@ -49,7 +49,7 @@ public final class Backup {
   public static final FeatureRange FEATURE =
       new FeatureRange("barnabas.backup", (short) 0, (short) 1);
 
-  static final String LACK = "lacks remote.backup.enable=true, or runs an earlier release";
+  static final String LACK = "lacks remote.backup.enable=true, or runs Apache Kafka";
 
   private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
   private static final long SCAN_PATIENCE_MS = 2_000;

@@ -45,8 +45,7 @@ record MetadataCopies(ShardStore store, BackupConfig config) {
   /**
    * Identifies a metadata copy.
    *
-   * @param id random for a restore point's copy, which hides the copy from the 0.3.0 restore tool;
-   *     otherwise 0
+   * @param id random for a restore point's copy; otherwise 0
    */
   record Name(long generation, long number, long id) {
     Name(long generation, long number) {

@@ -68,7 +68,7 @@ public final class PointRequests {
     return find(request.unknownTaggedFields(), POINT_TAG, it -> PointRequest.read(it, VERSION));
   }
 
-  /** Returns empty if the broker has no bucket, or runs Apache Kafka or a release before 0.6.0. */
+  /** Returns empty if the broker has no bucket, or runs Apache Kafka. */
   public static Optional<PointResponse> resultIn(WriteTxnMarkersResponse response) {
     return find(response.unknownTaggedFields(), POINT_TAG, it -> PointResponse.read(it, VERSION));
   }

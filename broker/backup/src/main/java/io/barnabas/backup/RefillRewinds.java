@@ -113,7 +113,7 @@ public final class RefillRewinds {
               }
               if (!response.refusal().isEmpty()) {
                 LOG.error(
-                    "Broker {} can't rewind its groups to the end of a partition that was refilled from the bucket, because it runs an earlier release or lacks remote.storage.url. Reset the groups' offsets, or they may skip records",
+                    "Broker {} can't rewind its groups to the end of a partition that was refilled from the bucket, because it runs Apache Kafka or lacks remote.storage.url. Reset the groups' offsets, or they may skip records",
                     other);
               }
             });

@@ -55,7 +55,7 @@ final class RestorePointParticipant {
   private long cutId;
   private Step lastStep = Step.END;
 
-  /** The number of the restore point under way; 0 if there is none, or its number is unknown. */
+  /** The number of the restore point under way; 0 if there is none. */
   private long heldNumber;
 
   /** Indexed by shard. Each element is confined to its shard. */
@@ -85,7 +85,8 @@ final class RestorePointParticipant {
     if (step == Step.PREPARE) {
       return completedStage(done());
     }
-    if (step == Step.HOLD ? isOvertaken(request.value()) : request.cutId() != cutId) {
+    // A broker that is no longer in charge must not abort its successor's restore point.
+    if (step == Step.HOLD ? request.value() < heldNumber : request.cutId() != cutId) {
       return completedStage(Response.refused("another restore point has begun"));
     }
     boolean isRepeated = step == lastStep;
@@ -109,11 +110,6 @@ final class RestorePointParticipant {
           }
         };
     return taken.exceptionally(recovery(it -> Response.refused(String.valueOf(it.getMessage()))));
-  }
-
-  /** A broker that is no longer in charge must not abort its successor's restore point. */
-  private boolean isOvertaken(long pointNumber) {
-    return pointNumber > 0 && pointNumber < heldNumber;
   }
 
   private Response done() {

@@ -21,7 +21,6 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
  * The inter-broker messages that create a restore point. A {@link CutRequest} or {@link
@@ -37,12 +36,6 @@ final class RestorePointProtocol {
   static final int SEED_TAG = 10_004;
   static final short VERSION = 0;
   private static final int MAX_TEXT_CHARS = 2_000;
-
-  /**
-   * 0.4.0 reads modified UTF-8, and rejects the four-byte UTF-8 encoding of supplementary
-   * characters.
-   */
-  private static final Pattern SUPPLEMENTARY = Pattern.compile("[\\x{10000}-\\x{10FFFF}]");
 
   private RestorePointProtocol() {}
 
@@ -70,15 +63,15 @@ final class RestorePointProtocol {
    * Asks a broker to run one step.
    *
    * @param value for END, the time of the newest complete point; otherwise the restore point's
-   *     number, which releases before 0.7.0 send only with SAVE
+   *     number
    * @param text for SAVE, {@link #LIST_ALL} or empty; for END, why this point is not complete
    */
   record Request(Step step, long cutId, long value, String text) {
-    /** Asks for a check that the bucket has all objects. Releases before 0.6.0 ignore it. */
+    /** Asks for a check that the bucket has all objects. */
     static final String LIST_ALL = "list-all";
 
     WriteTxnMarkersRequest encode() {
-      var data = new CutRequest().step(step.name()).cutId(cutId).value(value).text(onWire(text));
+      var data = new CutRequest().step(step.name()).cutId(cutId).value(value).text(shortened(text));
       return new WriteTxnMarkersRequest().unknownTaggedFields(field(TAG, data));
     }
 
@@ -104,7 +97,7 @@ final class RestorePointProtocol {
           .partition(key.partition())
           .leaderEpoch(leaderEpoch)
           .saved(saved.stream().map(RestorePointProtocol::logData).toList())
-          .trouble(onWire(trouble));
+          .trouble(shortened(trouble));
     }
 
     private static Outcome of(OutcomeData data) {
@@ -155,7 +148,7 @@ final class RestorePointProtocol {
     WriteTxnMarkersResponse encode() {
       var data =
           new CutResponse()
-              .refusal(onWire(refusal))
+              .refusal(shortened(refusal))
               .isDone(isDone)
               .imageOffset(imageOffset)
               .settings(settings)
@@ -232,10 +225,6 @@ final class RestorePointProtocol {
 
   static String shortened(String text) {
     return text.substring(0, Math.min(text.length(), MAX_TEXT_CHARS));
-  }
-
-  private static String onWire(String text) {
-    return SUPPLEMENTARY.matcher(shortened(text)).replaceAll("?");
   }
 
   static List<RawTaggedField> field(int tag, Message message) {

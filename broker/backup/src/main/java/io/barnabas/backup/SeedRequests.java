@@ -53,12 +53,12 @@ public record SeedRequests(
                         response.unknownTaggedFields(),
                         SEED_TAG,
                         it -> ReplicaSeedResponse.read(it, VERSION))
-                    .orElseGet(() -> refusal("the leader runs a release before 0.6.0")));
+                    .orElseGet(() -> refusal("the leader has no bucket, or runs Apache Kafka")));
   }
 
   /**
    * A leader waits for followers that are down too: they may lead later, and still need the bucket
-   * then. Only a release before 0.6.0 refuses, and its replicas skip no local retention.
+   * then. Only a broker without a bucket refuses, and its replicas have skipped no records.
    */
   public CompletionStage<Boolean> havePeersEndedTiering(Shard asker, LogIdentity log) {
     ClusterImage now = image.get();

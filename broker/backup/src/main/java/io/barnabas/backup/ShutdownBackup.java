@@ -308,7 +308,7 @@ final class ShutdownBackup {
         .thenApply(_ -> responses);
   }
 
-  /** A broker of an earlier release ignores the request, and counts as staying. */
+  /** A broker without a bucket ignores the request, and counts as staying. */
   private CompletionStage<Optional<ShutdownResponse>> ask(int broker, ShutdownRequest request) {
     if (broker == current.nodeId()) {
       return handle(request).thenApply(Optional::of);

@@ -56,11 +56,4 @@ class LateCoordinatorTest {
 
     assertThat(node.points().getLast().isComplete()).isTrue();
   }
-
-  @Test
-  void aCutOfAnEarlierReleaseHasNoNumberAndIsAccepted() {
-    assertThat(refusalOf(Step.HOLD, 1, 1_000)).isEmpty();
-
-    assertThat(refusalOf(Step.HOLD, 2, 0)).isEmpty();
-  }
 }

@@ -15,9 +15,6 @@ import io.barnabas.protocol.primitive.RawTaggedField;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.remotelog.Attempt;
 import io.barnabas.remotelog.backup.SavedLog;
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -26,8 +23,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Pins the restore point messages of 0.4.0 and 0.5.0. The bytes must never change. No two fields
- * have the same value, so that swapped fields are detected.
+ * Pins the restore point messages of the previous release. No two fields have the same value, so
+ * that swapped fields are detected.
  */
 class ReleasedCutWireTest {
   private static final Map<Step, String> STEPS =
@@ -70,10 +67,6 @@ class ReleasedCutWireTest {
       """;
   private static final String UNFINISHED_BYTES = "0000000000000000000001000000020000000000000000";
 
-  /** An END whose text has a NUL and an emoji between "a" and "b", in Java's modified UTF-8. */
-  private static final String EMOJI_BYTES =
-      "0003454e4400000000000000010000000000000002000a61c080eda0bdedb88062";
-
   @Test
   void theRequestOfEveryStep() {
     STEPS.forEach(
@@ -111,22 +104,12 @@ class ReleasedCutWireTest {
   }
 
   @Test
-  void aReleasedTextInModifiedUtf8IsRead() {
-    assertThat(Request.in(request(EMOJI_BYTES)))
-        .hasValueSatisfying(it -> assertThat(it.text()).startsWith("a").endsWith("b"));
-  }
+  void aLongTextIsShortenedEvenInsideASurrogatePair() {
+    String text = "a" + Character.toString(0x1F600).repeat(40_000);
 
-  /** 0.4.0 reads strings with readUTF, which fails on four-byte UTF-8 sequences. */
-  @Test
-  void aReleasedBrokerCanReadEveryText() throws IOException {
-    String text = "a\0" + Character.toString(0x1F600) + "b" + "€".repeat(40_000);
-    ByteBuffer sent = Response.refused(text).encode().unknownTaggedFields().getFirst().bytes();
-    byte[] bytes = new byte[sent.remaining()];
-    sent.get(bytes);
-
-    assertThat(new DataInputStream(new ByteArrayInputStream(bytes)).readUTF())
-        .startsWith("a")
-        .contains("b€");
+    assertThat(Response.in(Response.refused(text).encode()).refusal())
+        .hasSize(2_000)
+        .startsWith(text.substring(0, 1_999));
   }
 
   @Test

@@ -324,13 +324,7 @@ final class Destination {
         other.isEmpty()
             ? shareCoordinators.ask(home(), key.toString(), it -> it.firstOffset(key))
             : ask(other.getAsInt(), link, question, MirrorAnswer.ShareStart.class)
-                .thenApply(MirrorAnswer.ShareStart::offset)
-                .exceptionallyCompose(
-                    recovery(
-                        failure ->
-                            Responses.isDenial(failure)
-                                ? CompletableFuture.completedStage(-1L)
-                                : CompletableFuture.failedStage(failure)));
+                .thenApply(MirrorAnswer.ShareStart::offset);
     return first.thenApply(it -> it >= 0 && it <= start.limit() ? "" : start.fault());
   }
 

@@ -66,13 +66,6 @@ final class GapWriter {
     var request = MirrorWire.request(topic.link(), new MirrorCommand.NoteGaps(topic.seen(), gaps));
     return node.controllerClient()
         .submit(node.home(), new Command.IncrementalAlterConfigs(request))
-        .thenAccept(
-            response -> {
-              // A 0.3.0 controller does not know the command, and waiting would lose more records.
-              if (response.responses().stream()
-                  .noneMatch(it -> it.errorCode() == ErrorCode.INVALID_REQUEST.code())) {
-                MirrorWire.check(response);
-              }
-            });
+        .thenAccept(MirrorWire::check);
   }
 }

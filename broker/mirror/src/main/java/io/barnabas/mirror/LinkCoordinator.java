@@ -184,9 +184,7 @@ final class LinkCoordinator {
   }
 
   private CompletionStage<Long> sync() {
-    return new Promotion(link.name(), local)
-        .keepGaps()
-        .thenCompose(_ -> look())
+    return look()
         .thenCompose(
             source ->
                 link.sourceClusterId().isEmpty()

@@ -6,13 +6,11 @@ import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorPartition.End;
 import io.barnabas.protocol.mirror.MirrorProgress;
-import io.barnabas.protocol.mirror.MirrorProgress.Gaps;
 import io.barnabas.protocol.mirror.MirrorProgress.Phase;
 import io.barnabas.protocol.mirror.MirrorState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -33,43 +31,7 @@ record Promotion(String link, Destination local) {
 
   /** Completes with the reasons why promotions are still waiting. */
   CompletionStage<List<Note>> advance(List<MirrorTopic> topics) {
-    return local
-        .progress(link, topics)
-        .thenCompose(progress -> keepGaps(progress).thenCompose(_ -> advance(topics, progress)));
-  }
-
-  /** Stores the gaps of leaders up to 0.5.0, which have no {@link GapWriter}. Never fails. */
-  CompletionStage<?> keepGaps() {
-    return Stages.settled(local.progress(link, local.following(link)).thenCompose(this::keepGaps));
-  }
-
-  /**
-   * Ignores failures, such as a rejection by a 0.3.0 controller, so that they cannot block a
-   * promotion.
-   */
-  private CompletionStage<?> keepGaps(Map<TopicPartition, MirrorProgress> progress) {
-    Map<String, Map<Integer, Gaps>> skipped = new TreeMap<>();
-    for (MirrorProgress it : progress.values()) {
-      if (it.gaps().offsets() > 0) {
-        skipped.computeIfAbsent(it.topic(), _ -> new TreeMap<>()).put(it.partition(), it.gaps());
-      }
-    }
-    return Stages.settled(
-        Stages.each(
-            local.home(),
-            skipped.entrySet(),
-            1,
-            its ->
-                MirrorTopic.of(local.image(), its.getKey())
-                    .map(topic -> keepGaps(topic, its.getValue()))
-                    .orElse(Stages.done())));
-  }
-
-  private CompletionStage<Void> keepGaps(MirrorTopic topic, Map<Integer, Gaps> gaps) {
-    gaps.entrySet().removeIf(it -> it.getValue().equals(topic.gaps(it.getKey())));
-    return gaps.isEmpty()
-        ? Stages.done()
-        : local.submit(link, new MirrorCommand.NoteGaps(topic.seen(), gaps));
+    return local.progress(link, topics).thenCompose(progress -> advance(topics, progress));
   }
 
   private CompletionStage<List<Note>> advance(

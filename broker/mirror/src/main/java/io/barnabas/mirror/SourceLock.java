@@ -39,7 +39,7 @@ record SourceLock(Source source) {
     OPEN(
         "it still takes writes to %s. Set read.only=true on the topics there; a cutover does that unless the link has mirror.source.lock.enable=false, or its user lacks AlterConfigs on them"),
     UNSUPPORTED(
-        "it still takes writes to %s, because some of its brokers run Apache Kafka, or Barnabas 0.4.0 or earlier. Deny Write on the topics there"),
+        "it still takes writes to %s, because some of its brokers lack the setting read.only, as those of Apache Kafka do. Deny Write on the topics there"),
     UNKNOWN(
         "it may still take writes to %s: the topics' configs can't be read. Deny Write on the topics there, or set read.only=true if the source runs Barnabas");
 

@@ -182,7 +182,6 @@ public record Catalog(
           Frame.putList(out, epochs, it -> out.putInt(it.epoch()).putLong(it.startOffset()));
           Extent.write(out, extents);
           if (!copy.equals(Copy.UNKNOWN)) {
-            // release 0.3.0 ignores these
             out.putLong(copy.beganMs()).putLong(copy.cleanedOffset());
           }
         });

@@ -19,19 +19,12 @@ import org.slf4j.LoggerFactory;
  *
  * @param startOffset the log start offset, which may be ahead of the one in the bucket
  * @param sweptNumber the number up to which expired objects have been deleted
- * @param skippedEnd the records below this offset may never have been on this replica's disk. Only
- *     0.6.0 relies on it, after a rollback.
  */
-public record RemoteCheckpoint(
-    Catalog catalog, long startOffset, long sweptNumber, long skippedEnd) {
+public record RemoteCheckpoint(Catalog catalog, long startOffset, long sweptNumber) {
   /** An empty checkpoint, which makes the replica read the catalog from the bucket. */
   static final RemoteCheckpoint UNKNOWN = new RemoteCheckpoint(Catalog.EMPTY, 0, 0);
 
   private static final Logger LOG = LoggerFactory.getLogger(RemoteCheckpoint.class);
-
-  public RemoteCheckpoint(Catalog catalog, long startOffset, long sweptNumber) {
-    this(catalog, startOffset, sweptNumber, 0);
-  }
 
   public static Optional<RemoteCheckpoint> read(Volume volume, Path folder) throws IOException {
     Path file = folder.resolve(LocalTier.CHECKPOINT_FILE);
@@ -42,9 +35,8 @@ public record RemoteCheckpoint(
       ByteBuffer bytes = volume.readFully(file);
       Catalog catalog = Catalog.decode(file.toString(), bytes);
       ByteBuffer rest = Frame.read(file.toString(), bytes);
-      return Optional.of(
-          new RemoteCheckpoint(
-              catalog, rest.getLong(), rest.getLong(), rest.hasRemaining() ? rest.getLong() : 0));
+      // 0.6.0 and 0.7.0 may have stored a further field, which is not needed.
+      return Optional.of(new RemoteCheckpoint(catalog, rest.getLong(), rest.getLong()));
     } catch (ObjectStoreException e) {
       LOG.warn("{}; reading the catalog from the bucket", e.getMessage());
       return Optional.of(UNKNOWN);
@@ -76,14 +68,7 @@ public record RemoteCheckpoint(
     ByteBuffer content =
         Frame.join(
             catalog.encode(),
-            Frame.write(
-                24,
-                out -> {
-                  out.putLong(startOffset).putLong(sweptNumber);
-                  if (skippedEnd > 0) {
-                    out.putLong(skippedEnd); // releases before 0.6.0 ignore this
-                  }
-                }));
+            Frame.write(16, out -> out.putLong(startOffset).putLong(sweptNumber)));
     new ReserveFile(log.directory())
         .retryForLog(
             volume,

@@ -45,7 +45,7 @@ public record RemoteSeed(Catalog catalog, long offset, ByteBuffer producers)
 
   @Override
   public void write(Volume volume, LogIdentity log) throws IOException {
-    var checkpoint = new RemoteCheckpoint(catalog, catalog.startOffset(), 0, offset);
+    var checkpoint = new RemoteCheckpoint(catalog, catalog.startOffset(), 0);
     LocalTier.seed(volume, log, offset, producers, it -> checkpoint.write(it, log));
   }
 }

@@ -27,8 +27,8 @@ record SeedSearch(TieredLog log, Leader leader) {
   private static final long MAX_POLL_MS = 1_000;
 
   /**
-   * Implements {@link TieredLog#findSeed}. A leader before 0.6.0 provides no seed itself. A
-   * leader's log may still be tiered after the topic's tiering was switched off.
+   * Implements {@link TieredLog#findSeed}. A leader's log may still be tiered after the topic's
+   * tiering was switched off.
    */
   CompletionStage<Optional<Seed>> first(long offset) {
     return fromBucketOrLeader(

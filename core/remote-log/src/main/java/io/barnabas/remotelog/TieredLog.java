@@ -344,7 +344,6 @@ public final class TieredLog extends RemoteLog {
     }
     LogIdentity identity = local().identity();
     long leastStart = Math.max(start, startOffset);
-    long localStart = local().logStartOffset();
     return tier()
         .inFolder(
             volume -> {
@@ -353,8 +352,7 @@ public final class TieredLog extends RemoteLog {
               return new RemoteCheckpoint(
                       catalog == null ? old.catalog() : catalog,
                       Math.max(leastStart, old.startOffset()),
-                      Math.max(swept, old.sweptNumber()),
-                      old.catalog().number() == 0 ? localStart : old.skippedEnd())
+                      Math.max(swept, old.sweptNumber()))
                   .write(volume, identity);
             })
         .exceptionally(

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Pins the formats of release 0.3.0; never change the expected bytes. These formats must stay
- * readable forever, and must be written as long as a rollback to 0.3.0 is supported. All fields
- * have distinct values, so that swapped fields are detected.
+ * readable forever, and must be written as long as the previous release needs them. All fields have
+ * distinct values, so that swapped fields are detected.
  */
 class ReleasedFormatsTest {
   private static final Path ROOT = Path.of("/disk");
@@ -150,15 +150,15 @@ class ReleasedFormatsTest {
     assertThat(RemoteCheckpoint.read(volume, LOG.folder())).contains(checkpoint);
   }
 
-  /** Release 0.6.0 added a last field, which a replica that has skipped no record leaves out. */
+  /** 0.6.0 and 0.7.0 stored a last field if the replica had skipped records. */
   @Test
   void theCheckpointOfAReplicaThatStartedFromTheBucket() throws IOException {
-    var checkpoint = new RemoteCheckpoint(CATALOG, 34, 35, 36);
     volume.createDirectories(LOG.folder());
-    checkpoint.write(volume, LOG);
-    assertThat(volume.readFully(LOG.folder().resolve("remote-log-checkpoint")))
-        .isEqualTo(bytes(CATALOG_BYTES + SEEDED_CHECKPOINT_TAIL_BYTES));
-    assertThat(RemoteCheckpoint.read(volume, LOG.folder())).contains(checkpoint);
+    volume.replace(
+        LOG.folder().resolve("remote-log-checkpoint"),
+        bytes(CATALOG_BYTES + SEEDED_CHECKPOINT_TAIL_BYTES));
+    assertThat(RemoteCheckpoint.read(volume, LOG.folder()))
+        .contains(new RemoteCheckpoint(CATALOG, 34, 35));
   }
 
   /** Release 0.6.0 added the inventory. */

@@ -141,7 +141,7 @@ final class Durability {
     }
   }
 
-  /** Kafka and earlier releases lack some limits. */
+  /** Kafka lacks some limits. */
   private static long limit(Map<String, String> values, String name) {
     return values.containsKey(name) ? Long.parseLong(values.get(name)) : Long.MAX_VALUE;
   }

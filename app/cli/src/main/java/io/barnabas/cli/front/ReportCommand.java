@@ -189,7 +189,7 @@ final class ReportCommand implements Callable<Integer> {
                         .orElseThrow(
                             () ->
                                 new ClientException(
-                                    "they need Barnabas 0.7.0 or later, and CLUSTER_ACTION on the cluster"))));
+                                    "they need a Barnabas broker, and CLUSTER_ACTION on the cluster"))));
       }
     }
   }

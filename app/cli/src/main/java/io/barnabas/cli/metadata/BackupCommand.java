@@ -85,7 +85,7 @@ public final class BackupCommand implements Callable<Integer> {
         .orElseThrow(
             () ->
                 new ClientException(
-                    "the broker at %s can't take a restore point. It needs remote.backup.enable=true, and Barnabas 0.6.0 or later"
+                    "the broker at %s can't take a restore point. It must run Barnabas, with remote.backup.enable=true"
                         .formatted(broker)));
   }
 

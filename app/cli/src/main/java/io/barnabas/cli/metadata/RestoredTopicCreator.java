@@ -28,13 +28,13 @@ record RestoredTopicCreator(Cluster cluster, TopicRestore.Plan plan, Consumer<St
   private static final long PAUSE_NS = 200_000_000;
 
   /**
-   * Validates twice to detect an old controller, which ignores the tagged field and generates a new
-   * topic id each time.
+   * Validates twice to detect Kafka's controller, which ignores the tagged field and generates a
+   * new topic id each time.
    */
   void validate() {
     Uuid id = create(plan.topic(), true);
     if (id.equals(Uuid.ZERO) || !id.equals(create(plan.topic(), true))) {
-      throw new ClientException("the active controller can't restore topics: upgrade it");
+      throw new ClientException("the active controller can't restore topics: it must run Barnabas");
     }
   }
 

@@ -1,7 +1,6 @@
 package io.barnabas.cli.mirrors;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.mirror.LinkStatus;
 import io.barnabas.client.mirror.MirrorAdmin;
 import io.barnabas.client.mirror.MirrorPace;
@@ -48,7 +47,9 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, CommandPoller 
     callOffFor(differences, before);
     refuse(differences, UNCHANGED);
     if (keepsSourceWritable) {
-      switchLockOff(all);
+      admin.run(
+          link,
+          new MirrorCommand.Alter(Map.of(LinkSettings.SOURCE_LOCK_ENABLE, "false"), List.of()));
     }
     releaseOthers(all, choice);
     Set<String> wasPromoted = Set.copyOf(before.names(TopicStatus::isPromoted));
@@ -76,26 +77,6 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, CommandPoller 
               + " had promoted these topics in this cluster before.");
     }
     out.println("Cutover complete. Point the clients of these topics at this cluster.");
-  }
-
-  /**
-   * Disables locking of the source topics. A rejection can't be ignored: the contacted broker may
-   * run 0.4.0, which has no lock, while the link's coordinator is newer.
-   */
-  private void switchLockOff(LinkStatus status) {
-    try {
-      admin.run(
-          link,
-          new MirrorCommand.Alter(Map.of(LinkSettings.SOURCE_LOCK_ENABLE, "false"), List.of()));
-    } catch (ServerErrorException e) {
-      if (status.link().settings().containsKey(LinkSettings.SOURCE_LOCK_ENABLE)) {
-        throw e;
-      }
-      throw new ClientException(
-          "--keep-source-writable needs Barnabas 0.5.0 on all nodes of this cluster. Finish the upgrade first. If none is upgraded yet, leave the option out: earlier releases lock nothing. "
-              + UNCHANGED,
-          e);
-    }
   }
 
   /**

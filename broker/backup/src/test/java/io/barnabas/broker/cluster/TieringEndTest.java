@@ -133,7 +133,7 @@ class TieringEndTest {
     tiered.assertStartsAt(0);
   }
 
-  /** The last case is what 0.5.0 writes: a checkpoint that does not say where the replica began. */
+  /** The last case is an intact checkpoint that does not say where the replica began. */
   @ParameterizedTest
   @CsvSource({
     "delete, true",

@@ -63,7 +63,7 @@ final class Heartbeats {
   private Runnable onContact = () -> {};
   private Supplier<List<Uuid>> failedDirectories = List::of;
 
-  /** Null until one is cordoned: other values make a record that older nodes cannot read. */
+  /** Null until one is cordoned: other values make a record that Kafka before 4.3 cannot read. */
   private @Nullable List<Uuid> cordoned;
 
   private boolean isLeaving;

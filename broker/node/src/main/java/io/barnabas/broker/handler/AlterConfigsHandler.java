@@ -84,7 +84,7 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
                 }));
   }
 
-  /** Kafka's controllers and those of 0.3.0 would erase the state that a request does not name. */
+  /** Kafka's controllers would erase the state that a request does not name. */
   static void nameState(AlterConfigsResource resource, ClusterImage current) {
     if (resource.resourceType() == ConfigResource.Type.BROKER.id()
         && resource.resourceName().isEmpty()

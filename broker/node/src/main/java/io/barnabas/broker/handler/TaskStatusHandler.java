@@ -76,7 +76,7 @@ public record TaskStatusHandler(
             controllers.orElseThrow().transport(),
             address.get(),
             ChannelSettings.of("doctor"));
-    // A controller that does not know the tag treats this as an ordinary DescribeCluster.
+    // Kafka's controller treats this as an ordinary DescribeCluster.
     DescribeClusterRequest request = TaskStatus.request(controller).endpointType((byte) 2);
     Stages.whenDone(
         channel.ask(request, request.highestVersion(), DescribeClusterResponse.class, TIMEOUT_MS),

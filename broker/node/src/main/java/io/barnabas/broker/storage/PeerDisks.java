@@ -31,7 +31,7 @@ final class PeerDisks {
   private final Map<Integer, Peer> peers = new TreeMap<>();
 
   private static final class Peer {
-    /** By directory id. Kafka and releases before 0.4.0 report none. */
+    /** By directory id. Kafka reports none. */
     final Map<String, RecentSyncs> syncs = new HashMap<>();
 
     Set<String> calm = Set.of();

@@ -83,7 +83,7 @@ class AlterConfigsHandlersTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aControllerOfKafkaOrAnEarlierReleaseIsToldToKeepTheDrain(boolean isOurs) {
+  void aControllerOfKafkaIsToldToKeepTheDrain(boolean isOurs) {
     var feature =
         new RegisterControllerRecord.ControllerFeature()
             .name(isOurs ? ClusterState.FEATURE.name() : "metadata.version");

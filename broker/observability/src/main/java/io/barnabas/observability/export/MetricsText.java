@@ -14,7 +14,7 @@ public final class MetricsText {
 
   private MetricsText() {}
 
-  /** Empty for Kafka, for releases before 0.7.0, and without CLUSTER_ACTION on the cluster. */
+  /** Empty for Kafka, and without CLUSTER_ACTION on the cluster. */
   public static Optional<String> ask(Cluster cluster, int broker) {
     var request =
         new DescribeLogDirsRequest()

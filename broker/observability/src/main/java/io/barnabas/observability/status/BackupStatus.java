@@ -33,7 +33,7 @@ public record BackupStatus(
 
   public record Point(long timeMs, boolean isComplete) {}
 
-  /** Returns empty if the broker has no bucket, or runs 0.3.0 or Apache Kafka. */
+  /** Returns empty if the broker has no bucket, or runs Apache Kafka. */
   public static Optional<BackupStatus> ask(Cluster cluster, long untilMs) {
     var request =
         new DescribeLogDirsRequest()

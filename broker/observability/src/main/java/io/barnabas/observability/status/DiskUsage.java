@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param shortOf {@link #THROUGHPUT} or {@link #IOPS} while the disk is at its limit; else empty
  * @param uses those with traffic, the largest first
- * @param syncs null before the first journal commit, and from releases before 0.7.0
+ * @param syncs null before the first journal commit
  */
 public record DiskUsage(String path, String shortOf, List<Use> uses, @Nullable Syncs syncs) {
   public static final String THROUGHPUT = "throughput";
@@ -109,7 +109,7 @@ public record DiskUsage(String path, String shortOf, List<Use> uses, @Nullable S
     return String.format(Locale.ROOT, "%.1f MB/s, %d IOPS (%s)", bytes / 1e6, requests, largest);
   }
 
-  /** Empty for Kafka and for releases before 0.6.0. */
+  /** Empty for Kafka. */
   public static List<DiskUsage> ask(Cluster cluster, int broker) {
     var request =
         new DescribeLogDirsRequest()
@@ -128,7 +128,6 @@ public record DiskUsage(String path, String shortOf, List<Use> uses, @Nullable S
         .unknownTaggedFields(List.of(TaggedFields.ofText(TAG, lines)));
   }
 
-  /** Release 0.6.0 skips the sync times. */
   private String line() {
     String times = syncs == null ? "" : ";syncs=" + syncs.p50Us() + "/" + syncs.p99Us();
     return uses.stream()

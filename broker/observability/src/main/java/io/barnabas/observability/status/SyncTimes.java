@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * of DescribeLogDirs. A request returns the last measurement and starts a new one.
  *
  * @param calm the ids of the directories that have just passed a probe, and had no slow write
- *     lately. Only for {@link #requestAfterProbe}, and never from releases before 0.7.0.
+ *     lately. Only for {@link #requestAfterProbe}.
  */
 public record SyncTimes(List<Directory> directories, List<String> calm) {
   private static final int TAG = 10_001;
@@ -44,7 +44,7 @@ public record SyncTimes(List<Directory> directories, List<String> calm) {
     return request(0);
   }
 
-  /** Asks for a new measurement. Releases before 0.7.0 take this for {@link #request()}. */
+  /** Asks for a new measurement. */
   public static DescribeLogDirsRequest requestAfterProbe() {
     return request(1);
   }
@@ -75,10 +75,7 @@ public record SyncTimes(List<Directory> directories, List<String> calm) {
         .unknownTaggedFields(List.of(TaggedFields.ofText(TAG, lines)));
   }
 
-  /**
-   * Parses a response, skipping malformed lines. Kafka and releases before 0.4.0 report no
-   * directories.
-   */
+  /** Parses a response, skipping malformed lines. Kafka reports no directories. */
   public static SyncTimes in(DescribeLogDirsResponse response) {
     List<String> lines = TaggedFields.lines(response.unknownTaggedFields(), TAG).toList();
     return new SyncTimes(

@@ -21,8 +21,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tagged fields in which the nodes of 0.4.0 to 0.6.0 report to other nodes, consoles and tools.
- * These bytes never change.
+ * The tagged fields in which the nodes of the previous release report to other nodes, consoles and
+ * tools. These bytes never change.
  */
 class ReleasedStatusWireTest {
   @Test

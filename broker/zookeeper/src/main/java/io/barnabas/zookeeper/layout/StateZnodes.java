@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores the {@link ClusterState} in separate znodes, because tools overwrite whole config znodes.
- * The config znodes keep a copy for earlier releases. That copy is used only if an earlier release
- * was the last controller, which leaves a stale epoch in {@link #ROOT}.
+ * The config znodes keep a copy for tools. That copy is used only if 0.3.0 or Kafka was the last
+ * controller, which leaves a stale epoch in {@link #ROOT}.
  */
 public record StateZnodes(Mirror mirror, ConfigZnodes configs) {
   public static final String ROOT = "/barnabas/state";

@@ -34,11 +34,8 @@ record DirectoryRoster(
   private static final Pattern LINE =
       Pattern.compile("(?m)^([\\w-]{21}[AQgw]) (given-up|closed|(at|on) (.+))$");
 
-  /**
-   * A dummy mount entry that makes release 0.4.0 rewrite the roster after a rollback. The rewrite
-   * drops the {@link #closed} lines, which 0.4.0 ignores and would otherwise leave stale.
-   */
-  private static final String REWRITE_ON_ROLLBACK = new Uuid(-1, -1) + " on shutdown\n";
+  /** 0.5.0 to 0.7.0 stored this line with the {@link #closed} lines. It names no directory. */
+  private static final String DUMMY_MOUNT = new Uuid(-1, -1) + " on shutdown\n";
 
   DirectoryRoster() {
     this(
@@ -71,7 +68,7 @@ record DirectoryRoster(
 
   private static DirectoryRoster parse(String lines) {
     DirectoryRoster roster = new DirectoryRoster();
-    Matcher line = LINE.matcher(lines.replace(REWRITE_ON_ROLLBACK, ""));
+    Matcher line = LINE.matcher(lines.replace(DUMMY_MOUNT, ""));
     while (line.find()) {
       Uuid id = Uuid.parse(line.group(1));
       if (line.group(3) == null) {
@@ -108,7 +105,6 @@ record DirectoryRoster(
       mounts.forEach((id, point) -> text.append(id + " on " + point + "\n"));
       givenUp.forEach(id -> text.append(id + " given-up\n"));
       closed.forEach(id -> text.append(id + " closed\n"));
-      text.append(closed.isEmpty() ? "" : REWRITE_ON_ROLLBACK);
       volume.replace(file, UTF_8.encode(withChecksum(text.toString())));
     }
     if (stored.isEmpty()) {

@@ -9,6 +9,7 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 class DirectoryRosterTest {
@@ -44,15 +45,16 @@ class DirectoryRosterTest {
   }
 
   @Test
-  void closedDirectoriesComeWithALineThatMakesAnEarlierReleaseDropThem() throws IOException {
-    roster.paths().put(new Uuid(1, 2), "/mnt/a");
-    roster.closed().add(new Uuid(1, 2));
+  void theDummyMountOfAnEarlierReleaseNamesNoDirectory() throws IOException {
+    Uuid id = new Uuid(1, 2);
+    String lines = id + " at /mnt/a\n" + id + " closed\n_____________________w on shutdown\n";
+    CRC32C crc = new CRC32C();
+    crc.update(lines.getBytes(UTF_8));
     volume.createDirectories(LogFixture.DATA);
+    volume.replace(FILE, UTF_8.encode(lines + "#crc32c=" + crc.getValue() + "\n"));
 
-    roster.write(volume, LogFixture.DATA);
-
-    assertThat(UTF_8.decode(volume.readFully(FILE)).toString())
-        .containsPattern("(?m)^_{21}w on .+$");
+    roster.paths().put(id, "/mnt/a");
+    roster.closed().add(id);
     assertThat(DirectoryRoster.read(volume, LogFixture.DATA)).isEqualTo(roster);
   }
 }

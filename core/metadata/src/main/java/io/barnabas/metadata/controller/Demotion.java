@@ -29,7 +29,7 @@ public final class Demotion {
 
   /**
    * @param needsNewEpoch whether the leader would wait for a removed follower until its epoch ends,
-   *     as Kafka and releases before 0.7.0 do
+   *     as Kafka does
    */
   public Demotion(BrokerRegistration leader, boolean needsNewEpoch) {
     request =

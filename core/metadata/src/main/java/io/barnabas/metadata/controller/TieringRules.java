@@ -77,14 +77,14 @@ final class TieringRules {
       throw new InvalidConfigException(
           "Tiered storage is off on the brokers "
               + brokers
-              + ". Set remote.storage.url on each, remove any remote.log.storage.system.enable=false, and restart them. They must run Barnabas 0.3.0 or later. Unregister brokers that have been removed permanently");
+              + ". Set remote.storage.url on each, remove any remote.log.storage.system.enable=false, and restart them. They must run Barnabas. Unregister brokers that have been removed permanently");
     }
     List<Integer> controllers = ControllerRegistry.lacking(Tiering.FEATURE, image, controller);
     if (!controllers.isEmpty()) {
       throw new InvalidConfigException(
           "The controllers "
               + controllers
-              + " run Apache Kafka or a Barnabas without tiered storage: upgrade them, or call UnregisterController for those that are gone");
+              + " run Apache Kafka: replace them, or call UnregisterController for those that are gone");
     }
   }
 

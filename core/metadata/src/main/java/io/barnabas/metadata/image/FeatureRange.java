@@ -22,7 +22,7 @@ public record FeatureRange(String name, short lowest, short highest) {
         .toList();
   }
 
-  /** Nodes that can mirror register with it. A single node finalizes it while it has a link. */
+  /** Nodes that can mirror register with it. Stored metadata may have it finalized. */
   public static FeatureRange mirroring() {
     return new FeatureRange("barnabas.mirroring", (short) 0, (short) 1);
   }

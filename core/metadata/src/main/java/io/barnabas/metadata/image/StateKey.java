@@ -53,8 +53,7 @@ public record StateKey<T>(String name, StateFormat<T> format) {
   }
 
   /**
-   * Returns a request to set an entry that is also a setting. Controllers of earlier releases
-   * accept it too.
+   * Returns a request to set an entry that is also a setting. Kafka's controllers accept it too.
    */
   public IncrementalAlterConfigsRequest request(T value) {
     var cluster =

@@ -45,7 +45,7 @@ public final class UndecidedRetention {
         image.topics().all().stream()
             .map(topic -> ConfigResource.ofTopic(topic.name()))
             .filter(it -> image.state(it).containsKey(KEY))
-            // An earlier release changes the retention without removing the mark.
+            // Kafka or an earlier release may have changed the retention without removing the mark.
             .filter(it -> UNLIMITED.equals(image.configs(it).get(RETENTION)))
             .count();
     return topics == 0

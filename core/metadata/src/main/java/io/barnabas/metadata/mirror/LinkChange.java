@@ -91,7 +91,7 @@ public final class LinkChange {
         unable.isEmpty(),
         "The nodes "
             + unable
-            + " run Apache Kafka or a Barnabas without mirroring. Upgrade them, or unregister those that were removed permanently.");
+            + " run Apache Kafka or a Barnabas without mirroring. Replace them, or unregister those that were removed permanently.");
     allow(
         MirrorLink.all(image).size() < MAX_LINKS,
         "A cluster has at most " + MAX_LINKS + " mirrors.");
@@ -104,16 +104,7 @@ public final class LinkChange {
       records.addFirst(
           new ProducerIdsRecord().brokerId(-1).nextProducerId(image.nextProducerId() + gap));
     }
-    // A single node has no other controller to reject a downgrade. Set a feature level instead,
-    // since earlier releases refuse unknown features.
-    if (cluster.isAlone()) {
-      records.add(featureLevel(1));
-    }
     return records;
-  }
-
-  private static FeatureLevelRecord featureLevel(int level) {
-    return new FeatureLevelRecord().name(MirrorLink.FEATURE.name()).featureLevel((short) level);
   }
 
   public List<Message> alter(MirrorCommand.Alter command) {
@@ -185,9 +176,10 @@ public final class LinkChange {
             + mirrors);
     wanted.clear();
     List<Message> records = records();
+    // A single node of 0.7.0 or earlier finalized this feature with its first link.
     if (image.features().containsKey(MirrorLink.FEATURE.name())
         && MirrorLink.all(image).stream().allMatch(it -> it.name().equals(name))) {
-      records.add(featureLevel(0));
+      records.add(new FeatureLevelRecord().name(MirrorLink.FEATURE.name()).featureLevel((short) 0));
     }
     return records;
   }

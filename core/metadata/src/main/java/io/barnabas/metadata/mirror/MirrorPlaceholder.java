@@ -10,7 +10,7 @@ import java.util.Map;
 /**
  * Marks an auto-created topic whose name a link selects. If the source later gets a topic of that
  * name, the link may take over this topic while it is empty. In CreateTopics the mark is a tagged
- * field, which a 0.4.0 controller ignores.
+ * field.
  */
 public final class MirrorPlaceholder {
   /** Far above any tag that Kafka will assign. */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The timeouts for detecting a failed node. Fast timeouts apply only if both nodes opt in, which
- * excludes Apache Kafka nodes, earlier releases, ZooKeeper mode and explicitly configured timeouts.
+ * excludes Apache Kafka nodes, ZooKeeper mode and explicitly configured timeouts.
  */
 public record FailureDetection(BrokerConfig config) {
   /** The session timeout of a broker that has opted in. */

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A tagged field of BrokerHeartbeat with the brokers that the sender can't reach. Kafka and
- * releases before 0.7.0 neither send nor read it.
+ * A tagged field of BrokerHeartbeat with the brokers that the sender can't reach. Kafka neither
+ * sends nor reads it.
  */
 public record PeerReport(Set<Integer> unreachable) {
   private static final int TAG = 10_000;

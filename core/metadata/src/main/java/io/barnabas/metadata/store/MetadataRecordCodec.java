@@ -31,7 +31,8 @@ public final class MetadataRecordCodec {
 
   /**
    * The version in which a record is written. Since Kafka 3.7 only cordoned directories have needed
-   * a new one. It is used only for them, so that the nodes of earlier releases can read all else.
+   * a new one. It is used only for them, so that the nodes of earlier Kafka releases can read all
+   * else.
    */
   public static short versionOf(Message record) {
     return switch (record) {

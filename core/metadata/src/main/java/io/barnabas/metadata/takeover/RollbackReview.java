@@ -108,7 +108,7 @@ public final class RollbackReview {
         it ->
             "Kafka can't read the bucket of the tiered topics "
                 + it
-                + ". Start Barnabas 0.7.0 or later on all brokers, and have it download their records: set local.retention.ms=-2,local.retention.bytes=-2,remote.log.copy.disable=false,remote.storage.enable=false,remote.log.delete.on.disable=true on each");
+                + ". Start Barnabas on all brokers, and have it download their records: set local.retention.ms=-2,local.retention.bytes=-2,remote.log.copy.disable=false,remote.storage.enable=false,remote.log.delete.on.disable=true on each");
     add(
         REFUSED,
         MirrorLink.all(image).stream().map(MirrorLink::name),

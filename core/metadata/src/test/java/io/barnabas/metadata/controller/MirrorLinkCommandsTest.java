@@ -3,11 +3,17 @@ package io.barnabas.metadata.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.ClusterConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.config.PropertiesText;
+import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.metadata.mirror.LinkChange;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
+import io.barnabas.protocol.metadata.FeatureLevelRecord;
 import io.barnabas.protocol.mirror.MirrorCommand.Alter;
 import io.barnabas.protocol.mirror.MirrorCommand.Create;
 import io.barnabas.protocol.mirror.MirrorCommand.Delete;
@@ -17,6 +23,7 @@ import io.barnabas.protocol.mirror.MirrorCommand.Start;
 import io.barnabas.protocol.mirror.MirrorWire;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -123,15 +130,25 @@ class MirrorLinkCommandsTest extends MirrorFixture {
   }
 
   @Test
+  void aStoredFeatureLevelEndsWithTheLastLink() {
+    deleteOrders();
+    var level = new FeatureLevelRecord().name("barnabas.mirroring");
+    ImageDelta stored = new ImageDelta(image());
+    stored.replay(level.featureLevel((short) 1));
+    ClusterConfig alone = BrokerConfig.parse(Map.of(), new HostDefaults(1, "data")).cluster();
+
+    assertThat(new LinkChange(stored.apply(), alone, "old", 0).delete())
+        .contains(level.featureLevel((short) 0));
+  }
+
+  @Test
   void linksAndNodesThatCantMirrorExcludeEachOther() {
     assertThat(cluster.run(ControllerFixture.registration(2)).errorCode())
         .isEqualTo(ErrorCode.UNSUPPORTED_VERSION.code());
-    assertThat(image().features()).containsKey("barnabas.mirroring");
     refused(new Delete(), "[orders]");
     deleteOrders();
     run(new Delete());
     assertThat(image().state()).isEmpty();
-    assertThat(image().features()).doesNotContainKey("barnabas.mirroring");
     refused(set("acks=1"), "No mirror is named old");
     cluster.registerBrokers(2);
     refused(new Create(SETTINGS), "The nodes [2]");

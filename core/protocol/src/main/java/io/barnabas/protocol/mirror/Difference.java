@@ -23,7 +23,7 @@ public record Difference(Severity severity, String topic, String text) {
     LASTING
   }
 
-  /** The CLI recognizes stranded records by this text, which 0.4.0 brokers also send. */
+  /** The CLI recognizes stranded records by this text. */
   private static final String STRANDED = " are stranded at the source";
 
   /** Describes records that the source accepted after the promotion. */

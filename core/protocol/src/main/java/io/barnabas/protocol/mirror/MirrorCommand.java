@@ -81,10 +81,7 @@ public sealed interface MirrorCommand {
    */
   record Begin(List<Begun> topics) implements MirrorCommand {}
 
-  /**
-   * Stores the offset gaps that leaders have skipped, by partition. A 0.3.0 controller rejects this
-   * command.
-   */
+  /** Stores the offset gaps that leaders have skipped, by partition. */
   record NoteGaps(Seen topic, Map<Integer, MirrorProgress.Gaps> gaps) implements MirrorCommand {}
 
   /** Moves topics from DRAINING to STOPPING. */

@@ -31,13 +31,10 @@ public sealed interface MirrorQuestion {
 
   /**
    * Requests the offsets at which a consumer started fetching from the receiving broker. The link
-   * and the spans' offsets are ignored. A 0.4.0 broker rejects this request.
+   * and the spans' offsets are ignored.
    */
   record FindReads(String clientId, List<OffsetSpan> partitions) implements MirrorQuestion {}
 
-  /**
-   * Asks a share coordinator for the start offset last set for a group. A 0.4.0 broker rejects this
-   * request.
-   */
+  /** Asks a share coordinator for the start offset last set for a group. */
   record FindShareStart(String group, Uuid topicId, int partition) implements MirrorQuestion {}
 }

@@ -154,16 +154,7 @@ public final class MirrorWire {
 
   /** Throws {@link RefusedException} if the request was refused. */
   public static <A extends MirrorAnswer> A answer(DescribeConfigsResponse response, Class<A> type) {
-    return decode(
-        response,
-        (in, name) -> {
-          if (name.equals(DESCRIPTION)) {
-            throw new RefusedException(
-                ErrorCode.UNSUPPORTED_VERSION,
-                "A broker runs Barnabas 0.3.0, which can't compare clusters. Upgrade it.");
-          }
-          return type.cast(MirrorCodec.readMirrorAnswer(in, name));
-        });
+    return decode(response, (in, name) -> type.cast(MirrorCodec.readMirrorAnswer(in, name)));
   }
 
   private static <T> T decode(

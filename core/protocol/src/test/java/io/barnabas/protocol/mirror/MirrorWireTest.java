@@ -95,7 +95,7 @@ class MirrorWireTest {
   }
 
   @Test
-  void aBrokerThatTakesAQuestionForADescriptionGivesNoAnswer() {
+  void aDescriptionIsNoAnswerToAQuestion() {
     var empty = new MirrorDescription(List.of(), List.of(), List.of(), List.of());
     var result =
         new DescribeConfigsResponse.DescribeConfigsResult().configs(MirrorWire.entries(empty));
@@ -105,6 +105,6 @@ class MirrorWireTest {
                 MirrorWire.answer(
                     new DescribeConfigsResponse().results(List.of(result)),
                     MirrorAnswer.Compared.class))
-        .hasMessageContaining("0.3.0");
+        .hasMessageContaining("malformed");
   }
 }

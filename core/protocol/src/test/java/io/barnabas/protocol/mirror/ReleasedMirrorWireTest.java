@@ -34,9 +34,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Pins the wire format of the mirror tool and brokers of 0.3.0 to 0.5.0. Later releases talk to all
- * of them, so these bytes must never change. All fields have distinct values, to detect swapped
- * fields.
+ * Pins the wire format of the mirror tool and brokers of the previous release. All fields have
+ * distinct values, to detect swapped fields.
  */
 class ReleasedMirrorWireTest {
   private static final byte LINK = 109;
@@ -277,7 +276,7 @@ class ReleasedMirrorWireTest {
     assertThat(MirrorOrigin.in(topic)).contains(origin);
   }
 
-  /** 0.5.0 recognizes stranded records by these words. */
+  /** The tool recognizes stranded records by these words. */
   @Test
   void theTextOfStrandedRecords() {
     String text = "partition s-13: the offsets 14 to 14 are stranded at the source";

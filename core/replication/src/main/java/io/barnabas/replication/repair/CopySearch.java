@@ -180,8 +180,8 @@ final class CopySearch {
 
   /**
    * Retries from the peer's log start offset, which retention may have advanced. If the peer's log
-   * ends within the range, a fetch at {@code Long.MAX_VALUE} queries that offset; older peers do
-   * not support this.
+   * ends within the range, a fetch at {@code Long.MAX_VALUE} queries that offset; Kafka does not
+   * support this.
    */
   private CompletionStage<Optional<Result>> askFromItsStart(int peer, Range range) {
     return fetch(peer, range.end(), CompletableFuture::completedStage)

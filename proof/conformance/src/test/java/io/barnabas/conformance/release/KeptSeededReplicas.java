@@ -52,14 +52,14 @@ final class KeptSeededReplicas {
     checkFolders();
   }
 
-  /** Checks that each replica lacks the skipped records, and that its checkpoint says so. */
+  /** Checks that each replica lacks the skipped records, and that its checkpoint covers them. */
   void checkFolders() throws IOException {
     for (int node : nodes()) {
       assertThat(segment(node, 0)).doesNotExist();
       assertThat(segment(node, SKIPPED.size())).exists();
       assertThat(RemoteCheckpoint.read(new NioVolume(), replica(node)))
-          .map(RemoteCheckpoint::skippedEnd)
-          .contains((long) SKIPPED.size());
+          .hasValueSatisfying(
+              it -> assertThat(it.catalog().endOffset()).isGreaterThanOrEqualTo(SKIPPED.size()));
     }
   }
 

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * Commits the group offsets that a mirror link copies from its source.
  *
  * <p>A copied offset's record has a tagged field, which distinguishes it from a local commit and
- * keeps it from expiring before promotion. A copy never moves a local commit backwards. For
- * compatibility with 0.3.0, a copy's commit time is the time when mirroring started.
+ * keeps it from expiring before promotion. A copy never moves a local commit backwards. A copy's
+ * commit time is the time when mirroring started, so an unchanged offset needs no new record.
  */
 public final class OffsetCopies {
   /**
@@ -45,7 +45,7 @@ public final class OffsetCopies {
   /** Far above any tag that Kafka will assign. */
   private static final int TAG = 10_000;
 
-  /** Signals that the sender understands {@link #UNNAMED}. */
+  /** A coordinator of 0.7.0 responds with {@link #UNNAMED} only if the request has this tag. */
   private static final int WANTS_UNNAMED_TAG = 10_001;
 
   private final CommittedOffsets offsets;
@@ -106,14 +106,12 @@ public final class OffsetCopies {
                     : copy(groupId, topic, mirror, partition));
       }
     }
-    if (request.unknownTaggedFields().stream().anyMatch(it -> it.tag() == WANTS_UNNAMED_TAG)) {
-      for (MirrorAnswer.Offset held : offsetsOf(groupId)) {
-        Topic topic = catalog.find(held.topic());
-        if (held.origin() == Origin.LINK && topic != null && mirrorOf(topic) != null) {
-          results
-              .computeIfAbsent(topic.id(), _ -> new LinkedHashMap<>())
-              .putIfAbsent(held.partition(), UNNAMED);
-        }
+    for (MirrorAnswer.Offset held : offsetsOf(groupId)) {
+      Topic topic = catalog.find(held.topic());
+      if (held.origin() == Origin.LINK && topic != null && mirrorOf(topic) != null) {
+        results
+            .computeIfAbsent(topic.id(), _ -> new LinkedHashMap<>())
+            .putIfAbsent(held.partition(), UNNAMED);
       }
     }
     if (!records.isEmpty()) {

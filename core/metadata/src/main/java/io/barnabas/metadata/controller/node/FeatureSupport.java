@@ -22,7 +22,7 @@ public record FeatureSupport(FeatureRange feature, ClusterImage image) {
     return nodes.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "The nodes %s would ignore %s. Upgrade them to the active controller's release of Barnabas, or unregister those that were removed permanently"
+            "The nodes %s would ignore %s. They must run Barnabas with all its features. Replace them, or unregister those that were removed permanently"
                 .formatted(nodes, what));
   }
 

@@ -29,7 +29,7 @@ import java.util.List;
  * one request.
  */
 public final class ReplicaDirectories {
-  /** The tag of each {@link Remainder}, in their order. Releases before 0.7.0 know the first. */
+  /** The tag of each {@link Remainder}, in their order. */
   private static final int FIRST_IF_SPARE_TAG = 10_000;
 
   private final Elections elections;
