@@ -20,19 +20,8 @@ public record PreviousRelease(Path home) implements Make {
   /** The commit of the first release. */
   public static final String FIRST = "105020b3";
 
-  /** 0.3.0, the first release with a bucket and mirror links. */
-  private static final String FIRST_WITH_A_BUCKET = "cde3cb18";
-
-  /** 0.4.0. */
-  private static final String FIRST_WITH_RESTORE_POINTS = "b3c6d5f2";
-
   /** 0.5.0, for the tests of its upgrade steps too. */
   public static final String FIRST_WITH_SCHEDULING = "3954c6176e94fe9371680c63d200304314cace2a";
-
-  /** A node shares a cluster with the previous release, and with no older one. */
-  public static List<String> ofRollingUpgrades() throws IOException {
-    return List.of(commit());
-  }
 
   /** Returns the latest release's short commit hash, as used in the names of its archived files. */
   static String name() throws IOException {
