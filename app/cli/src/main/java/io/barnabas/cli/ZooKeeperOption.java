@@ -2,7 +2,7 @@ package io.barnabas.cli;
 
 import io.barnabas.config.InvalidConfigException;
 import io.barnabas.config.ZooKeeperSettings;
-import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.zookeeper.layout.LiveBroker;
 import io.barnabas.zookeeper.session.Znodes;
 import java.io.IOException;

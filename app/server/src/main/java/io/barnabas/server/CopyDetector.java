@@ -2,8 +2,8 @@ package io.barnabas.server;
 
 import io.barnabas.broker.feature.NodeFeature;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.real.FileRules;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.SchemaIdGaps;

@@ -6,7 +6,7 @@ import io.barnabas.config.OpenListeners;
 import io.barnabas.config.SecurityFiles;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.text.ShellWord;
-import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.folder.MetaProperties;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

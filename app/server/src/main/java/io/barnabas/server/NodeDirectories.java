@@ -8,7 +8,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.real.MountTable;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.log.directory.DirectorySurvey;
-import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.folder.MetaProperties;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

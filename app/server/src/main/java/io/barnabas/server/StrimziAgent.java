@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.InvalidConfigException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.http.Exchange;
 import io.barnabas.http.HttpServer;
 import io.barnabas.http.ServerLimits;

@@ -1,21 +1,21 @@
 package io.barnabas.backup;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.broker.cluster.InternalTopics;
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.config.BackupConfig;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.coordinator.transaction.CommitHold;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.BucketClaim;
 import io.barnabas.metadata.image.ClusterImage;
@@ -25,7 +25,7 @@ import io.barnabas.observability.metrics.MetricWriter;
 import io.barnabas.protocol.backup.PointResponse;
 import io.barnabas.protocol.message.WriteTxnMarkersRequest;
 import io.barnabas.protocol.message.WriteTxnMarkersResponse;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.remotelog.catalog.SavedLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

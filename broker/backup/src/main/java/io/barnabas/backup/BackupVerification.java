@@ -1,17 +1,17 @@
 package io.barnabas.backup;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
 import io.barnabas.config.BackupConfig;
 import io.barnabas.config.InvalidConfigException;
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.RefusedException;
-import io.barnabas.remotelog.ShardStore;
 import io.barnabas.remotelog.backup.SavedBatches;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.remotelog.catalog.SavedLog;
+import io.barnabas.remotelog.catalog.ShardStore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.remotelog.catalog.SavedLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -10,7 +10,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.AllocateProducerIdsRequest;
 import io.barnabas.remotelog.Bucket;
-import io.barnabas.remotelog.ShardStore;
+import io.barnabas.remotelog.catalog.ShardStore;
 import java.util.concurrent.CompletionStage;
 
 /**

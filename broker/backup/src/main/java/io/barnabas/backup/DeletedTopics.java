@@ -1,18 +1,18 @@
 package io.barnabas.backup;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
 import io.barnabas.config.BackupConfig;
 import io.barnabas.config.InvalidConfigException;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicsImage;
 import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.remotelog.RemotePartition;
-import io.barnabas.remotelog.ShardStore;
+import io.barnabas.remotelog.catalog.RemotePartition;
+import io.barnabas.remotelog.catalog.ShardStore;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

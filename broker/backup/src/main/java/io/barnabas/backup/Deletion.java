@@ -1,11 +1,11 @@
 package io.barnabas.backup;
 
 import io.barnabas.environment.ObjectStore;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.remotelog.Frame;
-import io.barnabas.remotelog.ShardStore;
-import io.barnabas.remotelog.backup.Fields;
+import io.barnabas.remotelog.catalog.Fields;
+import io.barnabas.remotelog.catalog.Frame;
+import io.barnabas.remotelog.catalog.ShardStore;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -3,7 +3,7 @@ package io.barnabas.backup;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.environment.ObjectStore;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

@@ -9,7 +9,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.backup.ShutdownRequest;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.remotelog.catalog.SavedLog;
 import io.barnabas.replication.PartitionLeader;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package io.barnabas.backup;
 
 import io.barnabas.environment.ObjectStore;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.remotelog.RemotePartition;
-import io.barnabas.remotelog.ShardStore;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.environment.Stages;
+import io.barnabas.remotelog.catalog.RemotePartition;
+import io.barnabas.remotelog.catalog.SavedLog;
+import io.barnabas.remotelog.catalog.ShardStore;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.barnabas.backup;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.record.RecordBatch;
-import io.barnabas.remotelog.Catalog;
 import io.barnabas.remotelog.backup.CatalogSeal;
 import io.barnabas.remotelog.backup.SavedBatches;
+import io.barnabas.remotelog.catalog.Catalog;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

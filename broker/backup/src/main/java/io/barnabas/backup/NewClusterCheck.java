@@ -1,10 +1,10 @@
 package io.barnabas.backup;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.broker.cluster.ImageWait;
 import io.barnabas.config.InvalidConfigException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.BucketClaim;
 import io.barnabas.metadata.image.ClusterImage;

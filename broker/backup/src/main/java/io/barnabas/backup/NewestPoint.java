@@ -3,9 +3,9 @@ package io.barnabas.backup;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.remotelog.ShardStore;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.environment.Stages;
+import io.barnabas.remotelog.catalog.SavedLog;
+import io.barnabas.remotelog.catalog.ShardStore;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,10 +1,10 @@
 package io.barnabas.backup;
 
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.image.BucketClaim;
-import io.barnabas.remotelog.Attempt;
-import io.barnabas.remotelog.ShardStore;
+import io.barnabas.remotelog.catalog.Attempt;
+import io.barnabas.remotelog.catalog.ShardStore;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

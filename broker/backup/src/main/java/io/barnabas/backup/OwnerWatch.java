@@ -3,9 +3,9 @@ package io.barnabas.backup;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.environment.ObjectStore;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.remotelog.BucketOwner;
-import io.barnabas.remotelog.ShardStore;
+import io.barnabas.remotelog.catalog.ShardStore;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;

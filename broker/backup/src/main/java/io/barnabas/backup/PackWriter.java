@@ -1,15 +1,15 @@
 package io.barnabas.backup;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.remotelog.Attempt;
-import io.barnabas.remotelog.Frame;
-import io.barnabas.remotelog.ShardStore;
-import io.barnabas.remotelog.backup.Packs;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.environment.Stages;
+import io.barnabas.remotelog.catalog.Attempt;
+import io.barnabas.remotelog.catalog.Frame;
+import io.barnabas.remotelog.catalog.Packs;
+import io.barnabas.remotelog.catalog.SavedLog;
+import io.barnabas.remotelog.catalog.ShardStore;
 import io.barnabas.replication.Permits;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

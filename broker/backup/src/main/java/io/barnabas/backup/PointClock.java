@@ -1,13 +1,13 @@
 package io.barnabas.backup;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.remotelog.BucketOwner;
-import io.barnabas.remotelog.ShardStore;
+import io.barnabas.remotelog.catalog.ShardStore;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

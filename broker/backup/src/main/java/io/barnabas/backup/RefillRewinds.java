@@ -1,15 +1,15 @@
 package io.barnabas.backup;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.cluster.InternalTopics;
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.feature.BrokerServices;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.coordinator.group.offset.Offsets;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.transaction.Participant;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;

@@ -1,6 +1,6 @@
 package io.barnabas.backup;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.backup.RestorePointProtocol.Outcome;
 import io.barnabas.backup.RestorePointProtocol.Request;
@@ -10,15 +10,15 @@ import io.barnabas.broker.cluster.ImageWait;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.coordinator.transaction.CommitHold;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.remotelog.Attempt;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.remotelog.catalog.Attempt;
+import io.barnabas.remotelog.catalog.SavedLog;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

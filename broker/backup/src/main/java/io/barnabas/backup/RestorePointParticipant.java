@@ -1,7 +1,7 @@
 package io.barnabas.backup;
 
-import static io.barnabas.environment.task.Stages.recovery;
-import static io.barnabas.environment.task.Stages.within;
+import static io.barnabas.environment.Stages.recovery;
+import static io.barnabas.environment.Stages.within;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
@@ -16,14 +16,14 @@ import io.barnabas.broker.partition.Partitions;
 import io.barnabas.config.BackupConfig;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.TopicImage;
-import io.barnabas.remotelog.Attempt;
 import io.barnabas.remotelog.LogCut;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.remotelog.catalog.Attempt;
+import io.barnabas.remotelog.catalog.SavedLog;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

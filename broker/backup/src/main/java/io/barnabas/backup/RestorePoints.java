@@ -1,15 +1,15 @@
 package io.barnabas.backup;
 
 import static io.barnabas.backup.ClusterRestore.refusal;
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.remotelog.ShardStore;
+import io.barnabas.remotelog.catalog.ShardStore;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

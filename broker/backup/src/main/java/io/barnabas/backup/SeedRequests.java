@@ -4,15 +4,15 @@ import static io.barnabas.backup.RestorePointProtocol.SEED_TAG;
 import static io.barnabas.backup.RestorePointProtocol.VERSION;
 import static io.barnabas.backup.RestorePointProtocol.field;
 import static io.barnabas.backup.RestorePointProtocol.find;
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 import static io.barnabas.remotelog.SeedSource.refusal;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;

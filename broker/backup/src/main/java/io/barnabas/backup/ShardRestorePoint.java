@@ -1,13 +1,13 @@
 package io.barnabas.backup;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.backup.RestorePointProtocol.Outcome;
 import io.barnabas.backup.RestorePointProtocol.Step;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.SchemasTopic;
 import io.barnabas.remotelog.LogCut;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package io.barnabas.backup;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.Tiering;
 import io.barnabas.metadata.image.TopicImage;
-import io.barnabas.remotelog.RemotePartition;
-import io.barnabas.remotelog.ShardStore;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.remotelog.catalog.RemotePartition;
+import io.barnabas.remotelog.catalog.SavedLog;
+import io.barnabas.remotelog.catalog.ShardStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

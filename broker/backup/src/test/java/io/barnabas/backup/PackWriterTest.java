@@ -3,7 +3,7 @@ package io.barnabas.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.remotelog.ShardStore;
+import io.barnabas.remotelog.catalog.ShardStore;
 import io.barnabas.simulated.SimulatedObjectStore;
 import io.barnabas.simulated.SimulatedWorld;
 import java.nio.ByteBuffer;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.remotelog.Attempt;
-import io.barnabas.remotelog.Frame;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.remotelog.catalog.Attempt;
+import io.barnabas.remotelog.catalog.Frame;
+import io.barnabas.remotelog.catalog.SavedLog;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.barnabas.mirror;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.config.acl.Acl;
@@ -8,7 +8,7 @@ import io.barnabas.config.acl.Acls;
 import io.barnabas.config.acl.Authorizer;
 import io.barnabas.config.acl.HostPattern;
 import io.barnabas.config.acl.Operation;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorLink;

@@ -1,9 +1,9 @@
 package io.barnabas.mirror;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.config.topic.ScheduleSettings;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
@@ -19,7 +19,7 @@ import io.barnabas.protocol.mirror.MirrorAnswer;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.mirror.MirrorTopicDescription;
 import io.barnabas.protocol.mirror.OffsetSpan;
-import io.barnabas.replication.fetch.LogBound;
+import io.barnabas.replication.LogBound;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

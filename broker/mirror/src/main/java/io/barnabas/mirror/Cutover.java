@@ -1,11 +1,11 @@
 package io.barnabas.mirror;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.config.topic.ScheduleSettings;
 import io.barnabas.config.topic.ValidationSettings;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
@@ -17,7 +17,7 @@ import io.barnabas.protocol.mirror.Difference.Severity;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.protocol.mirror.MirrorState;
-import io.barnabas.replication.fetch.LogBound;
+import io.barnabas.replication.LogBound;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

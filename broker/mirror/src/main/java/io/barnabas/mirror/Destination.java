@@ -1,28 +1,28 @@
 package io.barnabas.mirror;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.cluster.ImageWait;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.cluster.NodeServices;
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.partition.PartitionQuestion;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.config.BrokerConfig;
-import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.group.offset.OffsetCopies;
 import io.barnabas.coordinator.group.share.ShareGroups;
 import io.barnabas.coordinator.share.state.ShareCoordinator;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.controller.Command;
-import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.EffectiveConfig;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorTopic;

@@ -1,13 +1,13 @@
 package io.barnabas.mirror;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.cluster.NodeServices;
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.handler.mirror.MirrorRequests;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.config.TopicConfig;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.image.ClusterImage;

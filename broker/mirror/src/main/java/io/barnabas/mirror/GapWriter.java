@@ -2,7 +2,7 @@ package io.barnabas.mirror;
 
 import io.barnabas.broker.cluster.NodeServices;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.mirror.MirrorTopic;

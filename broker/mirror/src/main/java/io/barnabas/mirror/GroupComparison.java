@@ -1,10 +1,10 @@
 package io.barnabas.mirror;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareStateSummary;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.TopicImage;

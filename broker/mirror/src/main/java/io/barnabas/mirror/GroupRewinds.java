@@ -2,14 +2,14 @@ package io.barnabas.mirror;
 
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.cluster.NodeServices;
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.coordinator.group.Group;
-import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.share.state.ShareCoordinator;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorTopic;

@@ -1,10 +1,10 @@
 package io.barnabas.mirror;
 
 import io.barnabas.broker.cluster.NodeServices;
-import io.barnabas.broker.cluster.SharedCopyLimit;
+import io.barnabas.broker.member.SharedCopyLimit;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Transport;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.mirror.MirrorLink;

@@ -1,16 +1,16 @@
 package io.barnabas.mirror;
 
 import io.barnabas.broker.cluster.NodeServices;
-import io.barnabas.broker.cluster.OtherBrokers;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.broker.peer.OtherBrokers;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.ListOffsetsRequest;
 import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.replication.LogBound;
 import io.barnabas.replication.PartitionLeader;
-import io.barnabas.replication.fetch.LogBound;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

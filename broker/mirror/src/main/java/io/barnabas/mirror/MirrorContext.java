@@ -1,11 +1,11 @@
 package io.barnabas.mirror;
 
 import io.barnabas.broker.cluster.NodeServices;
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.broker.share.HostedShares;
 import io.barnabas.config.BrokerConfig;
-import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import java.util.List;
 
 /** The parts of this broker that mirroring works with. */

@@ -1,6 +1,6 @@
 package io.barnabas.mirror;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.config.quota.QuotaEntity;
 import io.barnabas.metadata.image.ClusterImage;

@@ -1,6 +1,6 @@
 package io.barnabas.mirror;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.mirror.MirrorCommand;

@@ -1,8 +1,8 @@
 package io.barnabas.mirror;
 
-import io.barnabas.environment.task.Stages;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.mirrorsource.ResponseSize;
 import io.barnabas.protocol.ErrorCode;
@@ -15,9 +15,9 @@ import io.barnabas.protocol.mirror.MirrorQuestion;
 import io.barnabas.protocol.mirror.OffsetSpan;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.FetchedBatches;
+import io.barnabas.replication.LogBound;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Reading;
-import io.barnabas.replication.fetch.LogBound;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.barnabas.mirror;
 
 import io.barnabas.broker.partition.Failure;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.barnabas.mirror;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.coordinator.share.state.SharePartitionKey;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.RefusedException;

@@ -1,9 +1,9 @@
 package io.barnabas.mirror;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
@@ -34,7 +34,7 @@ import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.replication.FetchedBatches;
-import io.barnabas.replication.fetch.LogBound;
+import io.barnabas.replication.LogBound;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package io.barnabas.mirror;
 
-import static io.barnabas.environment.task.Stages.outcome;
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.outcome;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.partition.Failure;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.TopicImage;

@@ -1,12 +1,12 @@
 package io.barnabas.mirror;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.cluster.NodeServices;
 import io.barnabas.broker.handler.mirror.MirrorRequests;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.NameFilter;
 import io.barnabas.mirror.early.ConsumerReads;

@@ -17,7 +17,7 @@ import io.barnabas.protocol.mirror.MirrorCommand.Action;
 import io.barnabas.protocol.mirror.MirrorDescription;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.mirror.MirrorWire;
-import io.barnabas.replication.fetch.LogBound;
+import io.barnabas.replication.LogBound;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

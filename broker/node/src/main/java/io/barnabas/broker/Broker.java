@@ -1,16 +1,16 @@
 package io.barnabas.broker;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.access.AuditLog;
-import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.console.InnerClients;
 import io.barnabas.broker.console.InnerView;
 import io.barnabas.broker.feature.NodeFeature;
 import io.barnabas.broker.feature.NodeFeatures;
 import io.barnabas.broker.handler.ListenerNames;
-import io.barnabas.broker.metrics.BrokerMetrics;
+import io.barnabas.broker.health.BrokerMetrics;
+import io.barnabas.broker.member.ClusterMember;
 import io.barnabas.broker.metrics.CountedListener;
 import io.barnabas.broker.quota.AddressQuota;
 import io.barnabas.broker.request.ApiTable;
@@ -28,9 +28,9 @@ import io.barnabas.config.Listener;
 import io.barnabas.config.acl.Operation;
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.observability.export.MetricsText;
 import io.barnabas.observability.http.ListenerAccess;

@@ -1,11 +1,11 @@
 package io.barnabas.broker;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
-import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.broker.storage.DiskReserve;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.directory.DiskSpace;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;

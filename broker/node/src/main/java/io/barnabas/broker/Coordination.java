@@ -1,13 +1,13 @@
 package io.barnabas.broker;
 
-import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.ControllerClient;
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.group.HostedGroups;
 import io.barnabas.broker.group.NoShareStates;
 import io.barnabas.broker.handler.CoordinatorType;
+import io.barnabas.broker.member.ClusterMember;
 import io.barnabas.broker.metrics.GroupCounters;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.broker.share.HostedShares;
 import io.barnabas.broker.transaction.CoordinatedEnrollment;
 import io.barnabas.broker.transaction.Enrollment;
@@ -16,7 +16,7 @@ import io.barnabas.broker.transaction.Markers;
 import io.barnabas.broker.transaction.ProducerIds;
 import io.barnabas.broker.transaction.TransactionParticipants;
 import io.barnabas.config.BrokerConfig;
-import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.environment.Shard;

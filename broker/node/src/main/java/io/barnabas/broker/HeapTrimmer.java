@@ -1,8 +1,8 @@
 package io.barnabas.broker;
 
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Tasks;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;

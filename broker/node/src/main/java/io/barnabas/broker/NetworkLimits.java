@@ -1,13 +1,13 @@
 package io.barnabas.broker;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.ConfigTable;
 import io.barnabas.config.Listener;
 import io.barnabas.config.SocketConfig;
-import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.EffectiveConfig;
 import io.barnabas.network.ConnectionLimits;
 import io.barnabas.network.ConnectionQuotas;
 import io.barnabas.network.ConnectionQuotas.ListenerQuota;

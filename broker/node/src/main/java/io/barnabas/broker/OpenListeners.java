@@ -1,15 +1,15 @@
 package io.barnabas.broker;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.handler.ListenerNames;
 import io.barnabas.broker.security.Network;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.Listener;
 import io.barnabas.environment.Connection;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.Listening;
-import io.barnabas.environment.task.Stages;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;

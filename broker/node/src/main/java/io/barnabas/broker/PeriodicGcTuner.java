@@ -1,11 +1,11 @@
 package io.barnabas.broker;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

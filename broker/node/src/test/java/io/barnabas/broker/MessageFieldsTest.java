@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toCollection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.config.BrokerConfig;
-import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.Throttled;

@@ -4,9 +4,9 @@ import static java.util.concurrent.CompletableFuture.failedStage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.Warnings;
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Tasks;
 import io.barnabas.simulated.SimulatedWorld;
 import java.io.IOException;
 import java.nio.file.Path;

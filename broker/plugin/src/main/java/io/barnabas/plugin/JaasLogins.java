@@ -1,8 +1,8 @@
 package io.barnabas.plugin;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.login.BearerClient;
 import io.barnabas.protocol.login.ClientExchange;
 import io.barnabas.protocol.login.ClientLogins;

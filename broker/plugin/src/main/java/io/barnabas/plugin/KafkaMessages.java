@@ -1,11 +1,11 @@
 package io.barnabas.plugin;
 
 import io.barnabas.protocol.ApiKey;
-import io.barnabas.protocol.ApiMessages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.MessageWriter;
 import io.barnabas.protocol.RefusedException;
-import io.barnabas.protocol.primitive.MessageWriter;
+import io.barnabas.protocol.frame.ApiMessages;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.errors.UnknownServerException;

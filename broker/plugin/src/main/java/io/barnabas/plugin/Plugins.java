@@ -4,7 +4,7 @@ import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.InvalidConfigException;
 import io.barnabas.config.Listener;
 import io.barnabas.config.PluginSettings;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.policy.ChangePolicy;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.login.JaasText;

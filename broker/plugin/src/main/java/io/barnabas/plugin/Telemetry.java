@@ -1,9 +1,9 @@
 package io.barnabas.plugin;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.config.PluginSettings;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.Message;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.barnabas.quorum;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import java.util.Comparator;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.barnabas.quorum;
 
-import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.quorum.log.DiskRaftLog;
 import java.nio.ByteBuffer;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.barnabas.quorum;
 
 import io.barnabas.environment.Outbound;
 import io.barnabas.protocol.ApiKey;
-import io.barnabas.protocol.ApiMessages;
 import io.barnabas.protocol.Message;
-import io.barnabas.protocol.primitive.MessageWriter;
+import io.barnabas.protocol.MessageWriter;
+import io.barnabas.protocol.frame.ApiMessages;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.FetchSnapshotResponseData;

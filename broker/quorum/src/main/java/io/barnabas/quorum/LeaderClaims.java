@@ -1,6 +1,6 @@
 package io.barnabas.quorum;
 
-import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.metadata.MetadataStoreException;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.raft.LeaderAndEpoch;
 

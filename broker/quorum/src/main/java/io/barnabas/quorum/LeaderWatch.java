@@ -1,9 +1,9 @@
 package io.barnabas.quorum;
 
+import io.barnabas.environment.EarlyVerdict;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Timers.Timer;
-import io.barnabas.environment.task.EarlyVerdict;
-import io.barnabas.environment.task.Stages;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;

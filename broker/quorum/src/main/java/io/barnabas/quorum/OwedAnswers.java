@@ -1,6 +1,6 @@
 package io.barnabas.quorum;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.barnabas.quorum;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Tasks;
 import io.barnabas.environment.Transport;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;

@@ -1,8 +1,8 @@
 package io.barnabas.quorum;
 
 import io.barnabas.config.QuorumSettings;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;

@@ -1,7 +1,7 @@
 package io.barnabas.quorum;
 
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.store.LogEnd;
-import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.VoteRequest;

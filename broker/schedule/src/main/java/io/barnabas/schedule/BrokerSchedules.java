@@ -8,7 +8,7 @@ import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.config.acl.ResourceType;
 import io.barnabas.config.topic.ValidationSettings;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricType;

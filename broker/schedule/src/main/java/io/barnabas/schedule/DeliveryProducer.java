@@ -1,11 +1,11 @@
 package io.barnabas.schedule;
 
-import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.broker.peer.OtherBrokers;
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;

@@ -1,8 +1,8 @@
 package io.barnabas.schedule;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.environment.Stages;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.observability.topics.ScheduleStatus.Entry;
 import io.barnabas.protocol.ErrorCode;

@@ -1,6 +1,6 @@
 package io.barnabas.schedule;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.TopicLock;
 import io.barnabas.protocol.schedule.PendingRange;

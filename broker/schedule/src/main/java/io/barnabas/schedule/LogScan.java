@@ -1,7 +1,7 @@
 package io.barnabas.schedule;
 
-import io.barnabas.environment.task.Stages;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.environment.Stages;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.schedule.ScheduleDetailsRequest;

@@ -1,6 +1,6 @@
 package io.barnabas.schedule;
 
-import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;

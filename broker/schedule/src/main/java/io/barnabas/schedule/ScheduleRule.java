@@ -3,7 +3,7 @@ package io.barnabas.schedule;
 import io.barnabas.broker.cluster.TopicTerms;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.config.topic.ScheduleSettings;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.observability.http.ListenerAccess;

@@ -1,16 +1,16 @@
 package io.barnabas.schedule;
 
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.metrics.RecentSamples;
 import io.barnabas.broker.partition.PartitionListener;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.config.topic.ScheduleSettings;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Timers;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.EffectiveConfig;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.observability.metrics.Samples;
 import io.barnabas.replication.PartitionLeader;

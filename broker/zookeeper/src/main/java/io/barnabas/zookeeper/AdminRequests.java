@@ -2,13 +2,13 @@ package io.barnabas.zookeeper;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.config.BrokerConfig;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
-import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.RemoveTopicRecord;
 import io.barnabas.zookeeper.layout.ClusterZnodes;

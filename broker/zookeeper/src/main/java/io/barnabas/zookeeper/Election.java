@@ -1,6 +1,6 @@
 package io.barnabas.zookeeper;
 
-import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.zookeeper.layout.Json;
 import io.barnabas.zookeeper.layout.LiveBroker;
 import io.barnabas.zookeeper.layout.StateZnodes;

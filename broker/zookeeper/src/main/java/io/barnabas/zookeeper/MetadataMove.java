@@ -2,12 +2,12 @@ package io.barnabas.zookeeper;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.config.BrokerConfig;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.image.PartitionImage;
-import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
 import io.barnabas.protocol.metadata.PartitionRecord;
 import io.barnabas.protocol.metadata.RegisterBrokerRecord;

@@ -1,7 +1,7 @@
 package io.barnabas.zookeeper;
 
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.protocol.Message;
 import io.barnabas.zookeeper.feed.Leader;

@@ -1,7 +1,7 @@
 package io.barnabas.zookeeper;
 
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.image.BrokerRegistration;
-import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.zookeeper.layout.LiveBroker;
 import io.barnabas.zookeeper.session.Change;
 import io.barnabas.zookeeper.session.Znodes;

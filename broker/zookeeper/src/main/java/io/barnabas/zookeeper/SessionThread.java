@@ -1,6 +1,6 @@
 package io.barnabas.zookeeper;
 
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import io.barnabas.zookeeper.session.ZnodeException;
 import io.barnabas.zookeeper.session.Znodes;
 import java.util.List;

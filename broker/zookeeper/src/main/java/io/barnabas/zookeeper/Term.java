@@ -1,10 +1,10 @@
 package io.barnabas.zookeeper;
 
 import io.barnabas.config.BrokerConfig;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.ImageDifference;
-import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.NoOpRecord;
 import io.barnabas.zookeeper.layout.ClusterZnodes;

@@ -1,13 +1,13 @@
 package io.barnabas.zookeeper;
 
 import io.barnabas.config.Listener;
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Transport;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.store.SharedStore;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;

@@ -9,9 +9,9 @@ final class Dispatchers {
   /** The source of {@code ApiMessages}, which reads requests and responses. */
   static String apiMessages(List<Api> apis) {
     JavaSource out = new JavaSource();
-    out.line("package io.barnabas.protocol;").blank();
+    out.line("package io.barnabas.protocol.frame;").blank();
+    out.line("import io.barnabas.protocol.*;");
     out.line("import io.barnabas.protocol.message.*;");
-    out.line("import io.barnabas.protocol.primitive.MessageReader;");
     out.line("import java.nio.ByteBuffer;");
     out.line("import javax.annotation.processing.Generated;").blank();
     out.line("/** Reads requests and responses by their API. */");

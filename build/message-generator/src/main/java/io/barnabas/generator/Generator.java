@@ -81,7 +81,7 @@ public final class Generator {
     writeAll("message", messages);
     List<Api> apis = apis(messages);
     sources.put("io.barnabas.protocol", "ApiKey", ApiKeyEnum.source(apis));
-    sources.put("io.barnabas.protocol", "ApiMessages", Dispatchers.apiMessages(apis));
+    sources.put("io.barnabas.protocol.frame", "ApiMessages", Dispatchers.apiMessages(apis));
   }
 
   private static List<Api> apis(List<MessageSchema> messages) {

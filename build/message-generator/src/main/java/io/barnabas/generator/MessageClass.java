@@ -50,8 +50,8 @@ final class MessageClass {
     out.line("import io.barnabas.protocol.Message;");
     out.line("import io.barnabas.protocol.Throttled;");
     out.line("import io.barnabas.protocol.UnwritableMessageException;");
-    out.line("import io.barnabas.protocol.primitive.MessageReader;");
-    out.line("import io.barnabas.protocol.primitive.MessageWriter;");
+    out.line("import io.barnabas.protocol.MessageReader;");
+    out.line("import io.barnabas.protocol.MessageWriter;");
     out.line("import io.barnabas.protocol.primitive.RawTaggedField;");
     out.line("import io.barnabas.protocol.primitive.Uuid;");
     out.line("import java.nio.ByteBuffer;");

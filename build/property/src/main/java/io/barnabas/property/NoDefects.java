@@ -25,7 +25,7 @@ public final class NoDefects implements AfterEachCallback, AfterAllCallback, Inv
    * Loaded by reflection, because the module of {@code Defects} depends on this module for its
    * tests.
    */
-  private static final String DEFECTS = "io.barnabas.environment.task.Defects";
+  private static final String DEFECTS = "io.barnabas.environment.Defects";
 
   @Override
   public void afterEach(ExtensionContext context) throws ReflectiveOperationException {

@@ -71,7 +71,7 @@ class RulesTest {
     JavaSource metadata =
         JavaSource.parse(
             Path.of("core/metadata/src/main/java/io/barnabas/metadata/A.java"),
-            "import io.barnabas.log.PartitionLog; class A {}");
+            "import io.barnabas.log.partition.PartitionLog; class A {}");
     assertThat(rule.check(metadata)).hasSize(1);
   }
 

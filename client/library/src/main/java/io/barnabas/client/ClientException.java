@@ -1,6 +1,6 @@
 package io.barnabas.client;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 
 /**
  * Reports that a client can't do what it was asked for. The message is for the person at the

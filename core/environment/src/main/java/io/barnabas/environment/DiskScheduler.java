@@ -1,6 +1,5 @@
 package io.barnabas.environment;
 
-import io.barnabas.environment.task.Stages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

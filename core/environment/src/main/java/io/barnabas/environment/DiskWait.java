@@ -1,6 +1,5 @@
 package io.barnabas.environment;
 
-import io.barnabas.environment.task.Stages;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

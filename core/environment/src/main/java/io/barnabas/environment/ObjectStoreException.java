@@ -1,6 +1,5 @@
 package io.barnabas.environment;
 
-import io.barnabas.environment.task.Stages;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 

@@ -1,7 +1,6 @@
 package io.barnabas.environment;
 
 import io.barnabas.environment.OutboundConnection.LentFrame;
-import io.barnabas.environment.task.Supervisor;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;

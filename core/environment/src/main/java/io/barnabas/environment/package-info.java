@@ -5,7 +5,8 @@
  *
  * <p>Everything here is used on one shard. A callback or a {@link
  * java.util.concurrent.CompletionStage} obtained on a shard completes on that shard, never inside
- * the call that asked for it unless the result was already known.
+ * the call that asked for it unless the result was already known. Background work runs as a {@link
+ * io.barnabas.environment.Task}, whose failures are always reported.
  */
 @NullMarked
 package io.barnabas.environment;

@@ -1,6 +1,5 @@
 package io.barnabas.log;
 
-import io.barnabas.log.directory.CheckpointFormat;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;

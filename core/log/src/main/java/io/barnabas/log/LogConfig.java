@@ -1,6 +1,5 @@
 package io.barnabas.log;
 
-import io.barnabas.log.segment.Segments;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.TimestampType;
 import org.jspecify.annotations.Nullable;

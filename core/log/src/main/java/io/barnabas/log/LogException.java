@@ -1,6 +1,5 @@
 package io.barnabas.log;
 
-import io.barnabas.log.producer.Verification;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.nio.file.AccessDeniedException;

@@ -1,6 +1,5 @@
 package io.barnabas.log;
 
-import io.barnabas.log.integrity.Corruption;
 import java.io.IOException;
 import java.nio.file.Path;
 

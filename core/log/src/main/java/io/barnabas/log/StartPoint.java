@@ -19,7 +19,7 @@ public record StartPoint(
   }
 
   /** The same, with a recovery point that is known from elsewhere, if that is the later one. */
-  StartPoint withRecoveryPoint(long offset) {
+  public StartPoint withRecoveryPoint(long offset) {
     return new StartPoint(
         logStartOffset, Math.max(recoveryPoint, offset), cleanedOffset, cleanShutdown);
   }

@@ -10,7 +10,7 @@ import java.util.OptionalInt;
  */
 public record TimestampedOffset(long timestampMs, long offset, int leaderEpoch) {
   /** An offset that is no record's. */
-  static TimestampedOffset untimed(long offset, OptionalInt leaderEpoch) {
+  public static TimestampedOffset untimed(long offset, OptionalInt leaderEpoch) {
     return new TimestampedOffset(-1, offset, leaderEpoch.orElse(-1));
   }
 }

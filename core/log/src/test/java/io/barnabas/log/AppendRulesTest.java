@@ -6,6 +6,7 @@ import static io.barnabas.log.LogFixture.batchAt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.InvalidBatchException.Reason;

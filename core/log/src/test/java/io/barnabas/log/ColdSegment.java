@@ -4,7 +4,6 @@ import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.log.integrity.SegmentCheck;
-import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,6 +2,7 @@ package io.barnabas.log;
 
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Outbound;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.read.ReadResult;
 import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.RecordBatch;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
-import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.partition.PartitionLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.recovery.LostBatches;
 import io.barnabas.log.segment.OffsetIndex;
-import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.protocol.ErrorCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -4,8 +4,9 @@ import static io.barnabas.log.LogFixture.IDENTITY;
 import static io.barnabas.log.LogFixture.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.task.Stages;
-import io.barnabas.log.integrity.Corruption;
+import io.barnabas.environment.Stages;
+import io.barnabas.log.partition.LogListener;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.simulated.FaultPlan;
 import io.barnabas.simulated.FaultPlan.Fault;
 import io.barnabas.simulated.FaultPlan.Kind;

@@ -4,6 +4,7 @@ import static io.barnabas.log.LogFixture.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.journal.JournalTerms;
+import io.barnabas.log.partition.PartitionLog;
 import org.junit.jupiter.api.Test;
 
 /**

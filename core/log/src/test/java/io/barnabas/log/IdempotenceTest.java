@@ -5,6 +5,7 @@ import static io.barnabas.log.LogFixture.produced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.producer.ActiveProducer;
 import io.barnabas.protocol.RefusedException;
 import java.nio.ByteBuffer;

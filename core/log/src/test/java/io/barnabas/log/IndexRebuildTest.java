@@ -2,7 +2,7 @@ package io.barnabas.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.partition.PartitionLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,10 +3,11 @@ package io.barnabas.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.log.journal.JournalInspection;
 import io.barnabas.log.journal.JournalTerms;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.simulated.DiskCaps;
 import io.barnabas.simulated.FaultPlan;
 import io.barnabas.simulated.FaultPlan.Fault;

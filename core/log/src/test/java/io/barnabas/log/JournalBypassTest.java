@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.journal.JournalTerms;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.segment.DamagedSegmentException;
-import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.simulated.FaultPlan;
 import io.barnabas.simulated.FaultPlan.Fault;
 import io.barnabas.simulated.FaultPlan.Kind;

@@ -3,7 +3,7 @@ package io.barnabas.log;
 import static io.barnabas.log.LogFixture.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.partition.PartitionLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

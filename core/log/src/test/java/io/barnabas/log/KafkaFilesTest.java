@@ -9,6 +9,8 @@ import io.barnabas.environment.real.ThreadShard;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.OffsetCheckpoint;
 import io.barnabas.log.journal.JournalTerms;
+import io.barnabas.log.partition.LogListener;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.producer.ActiveProducer;
 import io.barnabas.log.producer.ProducerSnapshot;
 import io.barnabas.log.segment.TailMemory;

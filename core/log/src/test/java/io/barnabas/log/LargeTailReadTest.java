@@ -9,6 +9,7 @@ import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.journal.JournalTerms;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.read.ReadResult;
 import io.barnabas.log.segment.Segment;
 import java.io.IOException;

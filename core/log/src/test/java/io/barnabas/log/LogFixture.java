@@ -2,12 +2,14 @@ package io.barnabas.log;
 
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Tasks;
 import io.barnabas.log.directory.Inventory;
 import io.barnabas.log.directory.LogDirectory;
-import io.barnabas.log.integrity.Scrubber;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalTerms;
+import io.barnabas.log.partition.LogListener;
+import io.barnabas.log.partition.PartitionLog;
+import io.barnabas.log.partition.Scrubber;
 import io.barnabas.log.read.ReadResult;
 import io.barnabas.log.segment.TailMemory;
 import io.barnabas.log.write.ShardJournal;

@@ -5,6 +5,8 @@ import static io.barnabas.log.LogFixture.DATA;
 import static io.barnabas.log.LogFixture.IDENTITY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.log.partition.LogListener;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.simulated.FaultPlan.Fault;
 import io.barnabas.simulated.FaultPlan.Kind;
 import io.barnabas.simulated.SeededRandomness;

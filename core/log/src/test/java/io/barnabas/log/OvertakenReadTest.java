@@ -4,6 +4,7 @@ import static io.barnabas.log.LogFixture.batch;
 import static io.barnabas.log.LogFixture.segmentsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
 import java.util.HashSet;
 import java.util.Set;

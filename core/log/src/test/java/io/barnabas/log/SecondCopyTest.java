@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.Lane;
 import io.barnabas.log.compaction.CleanerLimits;
-import io.barnabas.log.integrity.Corruption;
-import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.partition.LogListener;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.simulated.FaultPlan;
 import io.barnabas.simulated.FaultPlan.Fault;

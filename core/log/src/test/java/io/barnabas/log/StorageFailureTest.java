@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.journal.JournalTerms;
+import io.barnabas.log.partition.LogListener;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.simulated.FaultPlan;
 import io.barnabas.simulated.FaultPlan.Fault;

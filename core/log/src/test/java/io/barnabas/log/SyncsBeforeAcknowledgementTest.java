@@ -4,8 +4,10 @@ import static io.barnabas.log.LogFixture.IDENTITY;
 import static io.barnabas.log.LogFixture.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.journal.JournalTerms;
+import io.barnabas.log.partition.LogListener;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -5,7 +5,8 @@ import static io.barnabas.log.LogFixture.IDENTITY;
 import static io.barnabas.log.LogFixture.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.log.directory.PartitionMetadata;
+import io.barnabas.log.folder.PartitionMetadata;
+import io.barnabas.log.partition.PartitionLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.barnabas.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.simulated.SeededRandomness;
 import java.util.ArrayList;

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.LogException.UnverifiedTransaction;
+import io.barnabas.log.partition.FutureEnd;
+import io.barnabas.log.partition.LogListener;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.producer.ActiveProducer;
-import io.barnabas.log.producer.Verification;
 import io.barnabas.log.read.ReadResult;
 import io.barnabas.record.TransactionMarker;
 import java.nio.ByteBuffer;

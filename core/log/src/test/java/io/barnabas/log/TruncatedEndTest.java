@@ -4,7 +4,7 @@ import static io.barnabas.log.LogFixture.CONFIG;
 import static io.barnabas.log.LogFixture.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;

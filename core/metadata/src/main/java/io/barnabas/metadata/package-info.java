@@ -1,6 +1,6 @@
 /**
- * Defines what a cluster is made of and how it is configured: configs, the image of topics and
- * brokers, the controller that changes it, and the store that keeps it.
+ * The cluster metadata: the image of topics and brokers, the controller that changes it, and the
+ * store that keeps it.
  */
 @NullMarked
 package io.barnabas.metadata;

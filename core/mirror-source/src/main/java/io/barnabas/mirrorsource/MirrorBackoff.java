@@ -1,6 +1,6 @@
 package io.barnabas.mirrorsource;
 
-import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.Backoff;
 import java.util.function.LongSupplier;
 
 /** A mirror partition's errors and retry back-off. */

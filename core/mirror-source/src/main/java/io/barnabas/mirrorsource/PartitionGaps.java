@@ -1,9 +1,9 @@
 package io.barnabas.mirrorsource;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.mirror.MirrorProgress.Gaps;
 import io.barnabas.replication.MirrorLog;
 import io.barnabas.replication.MirrorPartitionMetadata;

@@ -1,10 +1,10 @@
 package io.barnabas.mirrorsource;
 
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.mirrorsource.CopyState.Comparing;
 import io.barnabas.mirrorsource.CopyState.Copying;
 import io.barnabas.mirrorsource.CopyState.Fetching;
@@ -21,11 +21,11 @@ import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.BatchChecker;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
+import io.barnabas.replication.FetchKey;
+import io.barnabas.replication.FetchPartition;
 import io.barnabas.replication.FetchedBatches;
 import io.barnabas.replication.MirrorLog;
 import io.barnabas.replication.MirrorPartitionMetadata;
-import io.barnabas.replication.fetch.FetchKey;
-import io.barnabas.replication.fetch.FetchPartition;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.barnabas.mirrorsource;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.protocol.ApiKey;

@@ -1,7 +1,7 @@
 package io.barnabas.mirrorsource;
 
 import io.barnabas.environment.Clock;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.replication.BatchArrivalTimes;
 import io.barnabas.replication.MirrorLog;

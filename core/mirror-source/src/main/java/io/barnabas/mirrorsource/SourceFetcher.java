@@ -1,12 +1,12 @@
 package io.barnabas.mirrorsource;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
@@ -20,9 +20,9 @@ import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.replication.fetch.FetchKey;
-import io.barnabas.replication.fetch.FetchPartition;
-import io.barnabas.replication.fetch.LogBound;
+import io.barnabas.replication.FetchKey;
+import io.barnabas.replication.FetchPartition;
+import io.barnabas.replication.LogBound;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.barnabas.mirrorsource;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Transport;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.NodeIdentity;
 import io.barnabas.protocol.channel.RequestChannel;

@@ -2,7 +2,7 @@ package io.barnabas.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LogConfig;
 import io.barnabas.mirrorsource.ShardMirrors;

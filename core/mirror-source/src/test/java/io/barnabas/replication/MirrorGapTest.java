@@ -2,7 +2,7 @@ package io.barnabas.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.mirror.MirrorProgress.Gaps;
 import io.barnabas.protocol.mirror.MirrorState;
 import java.io.IOException;

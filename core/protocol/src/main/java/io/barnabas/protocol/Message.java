@@ -1,7 +1,5 @@
 package io.barnabas.protocol;
 
-import io.barnabas.protocol.primitive.MessageWriter;
-
 /**
  * A generated message: mutable, not for use by two threads. Fields start with the defaults of the
  * schema; a version that lacks a field reads it as its default.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.property.Draw;
 import io.barnabas.property.Property;
+import io.barnabas.protocol.frame.RequestFrame;
 import java.nio.ByteBuffer;
 
 class RequestFuzzTest {

@@ -2,6 +2,7 @@ package io.barnabas.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.protocol.frame.RequestFrame;
 import io.barnabas.protocol.message.ProduceRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,9 +1,12 @@
 package io.barnabas.remotelog;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
+import io.barnabas.remotelog.catalog.BlockRange;
+import io.barnabas.remotelog.catalog.Extent;
+import io.barnabas.remotelog.catalog.Manifest;
 import io.barnabas.replication.CopyLimit;
 import java.nio.ByteBuffer;
 import java.util.List;

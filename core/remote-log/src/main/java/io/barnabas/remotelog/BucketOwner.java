@@ -4,7 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

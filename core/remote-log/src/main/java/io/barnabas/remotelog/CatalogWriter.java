@@ -1,17 +1,20 @@
 package io.barnabas.remotelog;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.remotelog.catalog.Attempt;
+import io.barnabas.remotelog.catalog.Catalog;
+import io.barnabas.remotelog.catalog.CatalogScan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

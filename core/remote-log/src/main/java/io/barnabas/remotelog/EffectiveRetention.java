@@ -1,6 +1,6 @@
 package io.barnabas.remotelog;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.retention.LogRetention;
 import java.util.concurrent.CompletionStage;

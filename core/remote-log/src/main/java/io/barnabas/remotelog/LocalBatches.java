@@ -1,8 +1,10 @@
 package io.barnabas.remotelog;
 
 import io.barnabas.environment.DiskUse;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LogException;
+import io.barnabas.remotelog.catalog.Frame;
+import io.barnabas.remotelog.catalog.Manifest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

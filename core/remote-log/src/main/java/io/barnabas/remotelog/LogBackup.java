@@ -2,10 +2,11 @@ package io.barnabas.remotelog;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.barnabas.environment.task.Stages;
-import io.barnabas.log.PartitionLog;
-import io.barnabas.remotelog.backup.Packs;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.environment.Stages;
+import io.barnabas.log.partition.PartitionLog;
+import io.barnabas.remotelog.catalog.Catalog;
+import io.barnabas.remotelog.catalog.Packs;
+import io.barnabas.remotelog.catalog.SavedLog;
 import io.barnabas.replication.PartitionLeader;
 import java.util.ArrayList;
 import java.util.List;

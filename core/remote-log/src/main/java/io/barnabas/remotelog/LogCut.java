@@ -1,11 +1,11 @@
 package io.barnabas.remotelog;
 
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Timers;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import io.barnabas.remotelog.backup.Packs;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.remotelog.catalog.Packs;
+import io.barnabas.remotelog.catalog.SavedLog;
 import io.barnabas.replication.PartitionLeader;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,23 +1,28 @@
 package io.barnabas.remotelog;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.StartPoint;
-import io.barnabas.log.directory.FolderOwner;
-import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.folder.FolderOwner;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.remotelog.backup.CatalogSeal;
 import io.barnabas.remotelog.backup.SavedBatches;
+import io.barnabas.remotelog.catalog.Catalog;
+import io.barnabas.remotelog.catalog.CatalogScan;
+import io.barnabas.remotelog.catalog.Frame;
+import io.barnabas.remotelog.catalog.RemotePartition;
+import io.barnabas.remotelog.catalog.RemoteSeed;
 import io.barnabas.replication.RemoteLogs;
 import java.io.IOException;
 import java.nio.ByteBuffer;

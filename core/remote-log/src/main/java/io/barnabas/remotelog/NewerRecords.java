@@ -1,17 +1,19 @@
 package io.barnabas.remotelog;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.remotelog.backup.CatalogSeal;
 import io.barnabas.remotelog.backup.SavedBatches;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.remotelog.catalog.Catalog;
+import io.barnabas.remotelog.catalog.RemotePartition;
+import io.barnabas.remotelog.catalog.SavedLog;
 import io.barnabas.replication.RemoteLogs;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -3,7 +3,13 @@ package io.barnabas.remotelog;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
+import io.barnabas.remotelog.catalog.BlockRange;
+import io.barnabas.remotelog.catalog.Catalog;
+import io.barnabas.remotelog.catalog.CatalogScan;
+import io.barnabas.remotelog.catalog.Extent;
+import io.barnabas.remotelog.catalog.Manifest;
+import io.barnabas.remotelog.catalog.ShardStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -2,6 +2,7 @@ package io.barnabas.remotelog;
 
 import io.barnabas.environment.DividedMemory;
 import io.barnabas.environment.Shard;
+import io.barnabas.remotelog.catalog.BlockRange;
 import io.barnabas.replication.Permits;
 import java.util.concurrent.atomic.LongAdder;
 

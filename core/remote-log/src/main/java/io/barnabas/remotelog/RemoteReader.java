@@ -1,13 +1,13 @@
 package io.barnabas.remotelog;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Outbound;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LogException;
 import io.barnabas.log.TimestampedOffset;
 import io.barnabas.log.read.ReadResult;
@@ -17,6 +17,11 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
+import io.barnabas.remotelog.catalog.BlockRange;
+import io.barnabas.remotelog.catalog.Catalog;
+import io.barnabas.remotelog.catalog.Extent;
+import io.barnabas.remotelog.catalog.Manifest;
+import io.barnabas.remotelog.catalog.RemotePartition;
 import io.barnabas.replication.Reading;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;

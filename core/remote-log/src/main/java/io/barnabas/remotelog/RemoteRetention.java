@@ -2,6 +2,8 @@ package io.barnabas.remotelog;
 
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.segment.Segment;
+import io.barnabas.remotelog.catalog.Catalog;
+import io.barnabas.remotelog.catalog.Extent;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,18 +1,19 @@
 package io.barnabas.remotelog;
 
+import io.barnabas.environment.Backoff;
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Tasks;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.protocol.backup.ReplicaSeedRequest;
 import io.barnabas.protocol.backup.ReplicaSeedResponse;
 import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.remotelog.catalog.SavedLog;
+import io.barnabas.remotelog.catalog.ShardStore;
 import io.barnabas.replication.CopyLimit;
 import io.barnabas.replication.Permits;
 import io.barnabas.replication.RemoteLogs;

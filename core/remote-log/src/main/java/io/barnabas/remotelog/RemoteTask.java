@@ -1,13 +1,14 @@
 package io.barnabas.remotelog;
 
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
-import io.barnabas.log.LocalTier;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
 import io.barnabas.log.LogException;
+import io.barnabas.log.partition.LocalTier;
 import io.barnabas.log.retention.LogRetention;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.remotelog.catalog.Catalog;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

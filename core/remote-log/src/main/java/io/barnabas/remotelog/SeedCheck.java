@@ -1,14 +1,16 @@
 package io.barnabas.remotelog;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LogException;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.remotelog.RemoteShard.LeavingReplica;
+import io.barnabas.remotelog.catalog.Catalog;
+import io.barnabas.remotelog.catalog.CatalogScan;
 import io.barnabas.replication.RemoteLog.Leader;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,15 +1,18 @@
 package io.barnabas.remotelog;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.backup.ReplicaSeedRequest;
 import io.barnabas.protocol.backup.ReplicaSeedResponse;
+import io.barnabas.remotelog.catalog.Catalog;
+import io.barnabas.remotelog.catalog.CatalogScan;
+import io.barnabas.remotelog.catalog.RemoteSeed;
 import io.barnabas.replication.RemoteLog.Leader;
 import io.barnabas.replication.RemoteLog.Seed;
 import java.util.Optional;

@@ -1,14 +1,18 @@
 package io.barnabas.remotelog;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.environment.DiskUse;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.read.ReadResult;
-import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
+import io.barnabas.remotelog.catalog.Attempt;
+import io.barnabas.remotelog.catalog.Extent;
+import io.barnabas.remotelog.catalog.Frame;
+import io.barnabas.remotelog.catalog.Manifest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,18 +1,22 @@
 package io.barnabas.remotelog;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LeaderEpochs;
-import io.barnabas.log.LocalTier;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TimestampedOffset;
+import io.barnabas.log.partition.LocalTier;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.read.ReadResult;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.remotelog.catalog.Catalog;
+import io.barnabas.remotelog.catalog.Extent;
+import io.barnabas.remotelog.catalog.RemoteCheckpoint;
+import io.barnabas.remotelog.catalog.RemotePartition;
 import io.barnabas.replication.Reading;
 import io.barnabas.replication.RemoteLog;
 import io.barnabas.replication.Replica;

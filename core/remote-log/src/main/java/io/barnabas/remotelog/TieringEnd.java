@@ -3,12 +3,12 @@ package io.barnabas.remotelog;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
+import io.barnabas.log.Corruption;
 import io.barnabas.log.FileChange;
-import io.barnabas.log.LocalTier;
 import io.barnabas.log.LogException;
-import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.MissingSegments;
+import io.barnabas.log.partition.LocalTier;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.nio.ByteBuffer;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Ends a replica's tiering once that is switched off. A replica that lacks records within its local
- * retention, as after a {@link RemoteSeed}, stays tiered until its {@link SkippedDownload} is done.
+ * retention, as after a {@code RemoteSeed}, stays tiered until its {@link SkippedDownload} is done.
  * That download runs beside the rounds, so that uploads and restore points continue. Confined to
  * the partition's shard.
  */

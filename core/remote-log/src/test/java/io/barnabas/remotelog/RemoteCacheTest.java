@@ -6,7 +6,7 @@ import io.barnabas.environment.DividedMemory;
 import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.simulated.SimulatedWorld;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.barnabas.replication;
 
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.PartitionLog;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

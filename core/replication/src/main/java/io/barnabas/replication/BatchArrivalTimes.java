@@ -1,6 +1,6 @@
 package io.barnabas.replication;
 
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.PartitionLog;
 
 /**
  * Tracks when fetched batches reached an in-sync replica, by this broker's wall clock. If the

@@ -1,6 +1,6 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 
 /**
  * Tracks the log start offset that would survive a crash, which DeleteRecords waits for. Confined

@@ -1,11 +1,10 @@
 package io.barnabas.replication;
 
-import io.barnabas.log.PartitionLog;
-import io.barnabas.log.UnsyncedEnd;
+import io.barnabas.log.partition.PartitionLog;
+import io.barnabas.log.partition.UnsyncedEnd;
 import io.barnabas.log.read.ReadResult;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import io.barnabas.replication.fetch.FetchPartition;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;

@@ -1,7 +1,5 @@
 package io.barnabas.replication;
 
-import io.barnabas.replication.fetch.FetchPartition;
-
 /** Keeps how far one follower is, as its fetches tell the leader. */
 final class FollowerProgress {
   private static final long UNKNOWN = -1;

@@ -1,6 +1,6 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.replication.RemoteLog.Leader;
 import io.barnabas.replication.RemoteLog.Seed;
 import java.util.Optional;

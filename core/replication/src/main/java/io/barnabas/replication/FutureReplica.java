@@ -1,17 +1,17 @@
 package io.barnabas.replication;
 
-import static io.barnabas.environment.task.Stages.outcome;
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.outcome;
+import static io.barnabas.environment.Stages.recovery;
 
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
-import io.barnabas.log.FutureEnd;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
+import io.barnabas.log.partition.FutureEnd;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;

@@ -1,15 +1,14 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Backoff;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.InSyncChanges.Decision;
 import io.barnabas.replication.InSyncChanges.Member;
 import io.barnabas.replication.InSyncChanges.Proposal;
-import io.barnabas.replication.fetch.FetchPartition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

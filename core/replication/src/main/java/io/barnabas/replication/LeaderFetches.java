@@ -1,7 +1,6 @@
 package io.barnabas.replication;
 
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
-import io.barnabas.replication.fetch.FetchPartition;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -3,9 +3,8 @@ package io.barnabas.replication;
 import static io.barnabas.replication.PartitionLeader.refused;
 
 import io.barnabas.log.LeaderEpochs.EpochEnd;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.replication.fetch.FetchPartition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;

@@ -1,18 +1,17 @@
 package io.barnabas.replication;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.environment.Outbound;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.log.BackgroundCopy;
-import io.barnabas.log.LocalTier;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LogException;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.BackgroundCopy;
+import io.barnabas.log.partition.LocalTier;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.record.RecordBatch;
-import io.barnabas.replication.fetch.FetchPartition;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

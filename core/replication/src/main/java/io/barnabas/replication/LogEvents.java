@@ -1,9 +1,9 @@
 package io.barnabas.replication;
 
+import io.barnabas.log.Corruption;
 import io.barnabas.log.LogException.StorageFailure;
-import io.barnabas.log.LogListener;
-import io.barnabas.log.PartitionLog;
-import io.barnabas.log.integrity.Corruption;
+import io.barnabas.log.partition.LogListener;
+import io.barnabas.log.partition.PartitionLog;
 import org.jspecify.annotations.Nullable;
 
 /** Passes a log's events to its replica's role and owner. Confined to the partition's shard. */

@@ -2,7 +2,6 @@ package io.barnabas.replication;
 
 import io.barnabas.log.LeaderEpochs.EpochEnd;
 import io.barnabas.log.read.ReadResult;
-import io.barnabas.replication.fetch.FetchPartition;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;

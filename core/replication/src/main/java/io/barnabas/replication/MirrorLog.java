@@ -1,10 +1,10 @@
 package io.barnabas.replication;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LogException;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.producer.ActiveProducer;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;

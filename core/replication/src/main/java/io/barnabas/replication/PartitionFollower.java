@@ -1,23 +1,21 @@
 package io.barnabas.replication;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
+import io.barnabas.environment.Backoff;
+import io.barnabas.environment.Defects;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Timers.Timer;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AppendOrigin;
-import io.barnabas.log.BackgroundCopy;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.BackgroundCopy;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
-import io.barnabas.replication.fetch.FetchKey;
-import io.barnabas.replication.fetch.FetchPartition;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

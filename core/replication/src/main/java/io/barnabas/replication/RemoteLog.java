@@ -2,7 +2,7 @@ package io.barnabas.replication;
 
 import io.barnabas.environment.Volume;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.PartitionLog;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -4,8 +4,8 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
+import io.barnabas.log.partition.PartitionLog;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -1,19 +1,18 @@
 package io.barnabas.replication;
 
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Lane;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Tasks;
+import io.barnabas.log.Corruption;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.LogListener;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
-import io.barnabas.log.integrity.Corruption;
+import io.barnabas.log.partition.LogListener;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import io.barnabas.replication.fetch.FetchPartition;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,7 +1,5 @@
 package io.barnabas.replication;
 
-import io.barnabas.replication.fetch.FetchPartition;
-
 /**
  * Does a replica's part for its partition. Used on the partition's shard. Refusals are {@link
  * io.barnabas.protocol.RefusedException}.

@@ -2,8 +2,8 @@ package io.barnabas.replication;
 
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LeaderEpochs;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TimestampedOffset;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.read.ReadResult;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -4,8 +4,8 @@ import static io.barnabas.replication.ScriptedCluster.SELF;
 import static io.barnabas.replication.ScriptedCluster.terms;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Supervisor.Trouble;
+import io.barnabas.environment.Defects;
+import io.barnabas.environment.Supervisor.Trouble;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.List;

@@ -8,9 +8,9 @@ import static io.barnabas.replication.ScriptedCluster.terms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Supervisor;
-import io.barnabas.environment.task.Supervisor.Trouble;
+import io.barnabas.environment.Defects;
+import io.barnabas.environment.Supervisor;
+import io.barnabas.environment.Supervisor.Trouble;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
 import io.barnabas.protocol.ErrorCode;

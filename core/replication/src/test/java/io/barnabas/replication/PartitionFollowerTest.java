@@ -10,7 +10,6 @@ import io.barnabas.protocol.message.FetchResponse.EpochEndOffset;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
-import io.barnabas.replication.fetch.FetchPartition;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;

@@ -15,7 +15,6 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.TransactionMarker;
-import io.barnabas.replication.fetch.FetchPartition;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;

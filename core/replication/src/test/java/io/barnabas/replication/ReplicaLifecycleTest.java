@@ -3,9 +3,9 @@ package io.barnabas.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Supervisor.Trouble;
+import io.barnabas.environment.Defects;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Supervisor.Trouble;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.StartPoint;

@@ -9,8 +9,6 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.Subscription.Advice;
 import io.barnabas.replication.fetch.FetchContext;
-import io.barnabas.replication.fetch.FetchKey;
-import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.fetch.FetchSessionRequest;
 import io.barnabas.replication.fetch.FetchSessions;
 import io.barnabas.replication.fetch.PartitionNews;

@@ -2,11 +2,11 @@ package io.barnabas.network;
 
 import static io.barnabas.network.GuardedListener.whenDone;
 
+import io.barnabas.environment.Defects;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Timers;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.Listening;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;

@@ -1,7 +1,7 @@
 package io.barnabas.network;
 
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Timers;
-import io.barnabas.environment.task.Defects;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;

@@ -1,8 +1,8 @@
 package io.barnabas.network;
 
 import io.barnabas.environment.Connection;
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Transport.FrameHandler;
-import io.barnabas.environment.task.Defects;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

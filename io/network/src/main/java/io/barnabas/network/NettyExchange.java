@@ -3,7 +3,7 @@ package io.barnabas.network;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Outbound;
-import io.barnabas.protocol.primitive.MessageReader;
+import io.barnabas.protocol.MessageReader;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

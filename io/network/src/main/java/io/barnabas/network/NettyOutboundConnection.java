@@ -2,12 +2,12 @@ package io.barnabas.network;
 
 import static io.barnabas.network.GuardedListener.whenDone;
 
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.OutboundConnection.AnswerHandler;
 import io.barnabas.environment.OutboundConnection.LentFrame;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;

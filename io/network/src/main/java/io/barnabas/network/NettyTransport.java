@@ -2,16 +2,16 @@ package io.barnabas.network;
 
 import static io.barnabas.network.GuardedListener.whenDone;
 
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Tasks;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.Listening;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Tasks;
 import io.barnabas.network.tls.TlsContext;
 import io.barnabas.security.tls.TlsCapableTransport;
 import io.barnabas.security.tls.TlsSettings;

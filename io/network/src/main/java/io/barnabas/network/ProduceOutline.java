@@ -2,8 +2,8 @@ package io.barnabas.network;
 
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.MalformedMessageException;
-import io.barnabas.protocol.RequestFrame;
-import io.barnabas.protocol.primitive.MessageReader;
+import io.barnabas.protocol.MessageReader;
+import io.barnabas.protocol.frame.RequestFrame;
 import java.nio.ByteBuffer;
 
 /**

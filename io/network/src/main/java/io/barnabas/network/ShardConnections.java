@@ -1,9 +1,9 @@
 package io.barnabas.network;
 
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Backoff;
+import io.barnabas.environment.Defects;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.barnabas.network;
 
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.real.Threads;
 import io.barnabas.environment.real.Watchdog;
-import io.barnabas.environment.task.Defects;
 import io.netty.util.concurrent.Ticker;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.barnabas.network;
 
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicReference;
 

@@ -3,9 +3,9 @@ package io.barnabas.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Outbound;
-import io.barnabas.environment.task.Defects;
 import io.barnabas.property.Draw;
 import io.barnabas.property.Property;
 import java.io.IOException;

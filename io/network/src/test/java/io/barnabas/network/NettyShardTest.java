@@ -3,8 +3,8 @@ package io.barnabas.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Timers.Timer;
-import io.barnabas.environment.task.Defects;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.barnabas.property.Draw;
 import io.barnabas.property.Property;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
-import io.barnabas.protocol.RequestFrame;
+import io.barnabas.protocol.frame.RequestFrame;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.protocol.message.ProduceRequest.PartitionProduceData;

@@ -1,12 +1,12 @@
 package io.barnabas.objectstore;
 
 import io.barnabas.config.ObjectStoreConfig;
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.ObjectKeys;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.ObjectStoreException.Reason;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;

@@ -6,8 +6,8 @@ import io.barnabas.environment.Randomness;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
+import io.barnabas.environment.Supervisor;
 import io.barnabas.environment.Timers;
-import io.barnabas.environment.task.Supervisor;
 
 /** An event loop of a simulated process. */
 public final class SimulatedShard implements Shard {

@@ -9,7 +9,7 @@ import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

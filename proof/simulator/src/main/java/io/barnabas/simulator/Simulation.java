@@ -1,6 +1,6 @@
 package io.barnabas.simulator;
 
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 
 /** Something that can be run from a seed. */
 @FunctionalInterface

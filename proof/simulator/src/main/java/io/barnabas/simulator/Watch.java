@@ -1,6 +1,6 @@
 package io.barnabas.simulator;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.simulated.CrashedException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;

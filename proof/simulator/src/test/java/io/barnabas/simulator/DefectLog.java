@@ -1,6 +1,6 @@
 package io.barnabas.simulator;
 
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.Map;

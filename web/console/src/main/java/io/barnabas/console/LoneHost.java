@@ -1,6 +1,6 @@
 package io.barnabas.console;
 
-import io.barnabas.observability.login.Accounts;
+import io.barnabas.observability.status.Accounts;
 import io.barnabas.observability.status.AuditEvent;
 import io.barnabas.observability.status.ConsoleHost;
 import java.util.ArrayDeque;

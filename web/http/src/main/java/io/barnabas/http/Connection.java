@@ -1,6 +1,6 @@
 package io.barnabas.http;
 
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;

@@ -2,7 +2,7 @@ package io.barnabas.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import io.barnabas.observability.guard.BrowserGuard;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.schema.avro.AvroComparison;
 import io.barnabas.schema.avro.AvroNormalizer;
 import io.barnabas.schema.avro.AvroParser;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.limit.SchemaJson;
 import java.util.List;
 import org.apache.avro.Schema;

@@ -5,6 +5,7 @@ import io.barnabas.schema.json.JsonComparison;
 import io.barnabas.schema.json.JsonValidation;
 import io.barnabas.schema.json.Rule;
 import io.barnabas.schema.json.RuleLinker;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.limit.SchemaJson;
 import java.util.List;
 

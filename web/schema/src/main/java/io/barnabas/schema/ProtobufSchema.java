@@ -1,6 +1,7 @@
 package io.barnabas.schema;
 
 import com.google.protobuf.Descriptors.FileDescriptor;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.protobuf.ProtoFile;
 import io.barnabas.schema.protobuf.ProtobufComparison;
 import io.barnabas.schema.protobuf.ProtobufParser;

@@ -1,5 +1,6 @@
 package io.barnabas.schema;
 
+import io.barnabas.schema.limit.InvalidSchemaException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.barnabas.schema;
 
+import io.barnabas.schema.limit.InvalidSchemaException;
 import java.util.List;
 
 /** Parses schemas of all formats. Parsing is CPU-intensive, so it must not run on a shard. */

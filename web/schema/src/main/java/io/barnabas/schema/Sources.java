@@ -1,5 +1,6 @@
 package io.barnabas.schema;
 
+import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.limit.Limits;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,6 +3,7 @@ package io.barnabas.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.schema.limit.InvalidSchemaException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

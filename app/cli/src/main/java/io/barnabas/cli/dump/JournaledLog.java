@@ -2,8 +2,8 @@ package io.barnabas.cli.dump;
 
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.log.MalformedFileException;
-import io.barnabas.log.directory.PartitionFolder;
-import io.barnabas.log.directory.PartitionMetadata;
+import io.barnabas.log.folder.PartitionFolder;
+import io.barnabas.log.folder.PartitionMetadata;
 import io.barnabas.log.journal.JournalInspection;
 import io.barnabas.log.journal.JournalKey;
 import io.barnabas.log.journal.RecoveredAppend;

@@ -1,11 +1,11 @@
 package io.barnabas.cli.dump;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.log.CheckpointFormat;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.directory.CheckpointFile;
-import io.barnabas.log.directory.CheckpointFormat;
-import io.barnabas.log.directory.MetaProperties;
-import io.barnabas.log.directory.PartitionMetadata;
+import io.barnabas.log.folder.MetaProperties;
+import io.barnabas.log.folder.PartitionMetadata;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.io.PrintStream;

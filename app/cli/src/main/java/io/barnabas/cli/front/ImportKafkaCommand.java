@@ -17,7 +17,7 @@ import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.InvalidConfigException;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.log.LogException;
-import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.plugin.Plugins;
 import io.barnabas.registry.store.MigrationCheck;
 import java.io.IOException;

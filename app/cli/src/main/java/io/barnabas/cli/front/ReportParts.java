@@ -12,7 +12,7 @@ import io.barnabas.client.admin.ConfigSource;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.config.InvalidConfigException;
 import io.barnabas.environment.text.UserProperties;
-import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.SegmentPaths;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -6,7 +6,7 @@ import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.ZooKeeperSettings;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.text.ShellWord;
-import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.folder.MetaProperties;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.takeover.Finding;
 import io.barnabas.zookeeper.Survey;

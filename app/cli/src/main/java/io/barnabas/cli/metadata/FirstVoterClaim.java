@@ -3,7 +3,7 @@ package io.barnabas.cli.metadata;
 import io.barnabas.client.ClientException;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;

@@ -8,7 +8,7 @@ import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.InvalidConfigException;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.log.LogException;
-import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.zookeeper.session.Znodes;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.LogException;
 import io.barnabas.log.directory.DirectorySummary;
-import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.folder.MetaProperties;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.takeover.MetadataCopy;
 import io.barnabas.protocol.primitive.Uuid;

@@ -1,6 +1,7 @@
 package io.barnabas.cli.quorum;
 
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.feature.LevelOptions;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.metadata.controller.node.FeatureUpdate;

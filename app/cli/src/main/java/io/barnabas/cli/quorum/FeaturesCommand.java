@@ -3,6 +3,7 @@ package io.barnabas.cli.quorum;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.feature.FeatureLookups;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.protocol.ErrorCode;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.secure;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.folder.MetaProperties;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;

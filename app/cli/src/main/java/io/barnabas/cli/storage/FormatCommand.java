@@ -4,7 +4,7 @@ import static io.barnabas.cli.OptionChecks.count;
 import static io.barnabas.cli.OptionChecks.refuse;
 
 import io.barnabas.cli.Console;
-import io.barnabas.cli.quorum.LevelOptions;
+import io.barnabas.cli.feature.LevelOptions;
 import io.barnabas.client.ClientException;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.ClusterConfig;

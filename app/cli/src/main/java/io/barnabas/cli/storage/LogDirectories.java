@@ -7,7 +7,7 @@ import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.ThreadShard;
 import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.directory.LogDirectory;
-import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.folder.MetaProperties;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.quorum.InitialVoters;

@@ -3,7 +3,7 @@ package io.barnabas.cli.storage;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.UsageException;
-import io.barnabas.cli.quorum.FeatureLookups;
+import io.barnabas.cli.feature.FeatureLookups;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

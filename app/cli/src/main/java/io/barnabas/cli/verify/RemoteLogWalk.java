@@ -4,10 +4,10 @@ import static io.barnabas.cli.verify.BucketVerification.await;
 
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.log.segment.SegmentPaths;
-import io.barnabas.remotelog.Catalog;
-import io.barnabas.remotelog.Extent;
-import io.barnabas.remotelog.RemotePartition;
+import io.barnabas.log.SegmentPaths;
+import io.barnabas.remotelog.catalog.Catalog;
+import io.barnabas.remotelog.catalog.Extent;
+import io.barnabas.remotelog.catalog.RemotePartition;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.barnabas.cli.verify;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.log.directory.PartitionMetadata;
+import io.barnabas.log.folder.PartitionMetadata;
 import io.barnabas.log.journal.JournalInspection;
 import io.barnabas.log.journal.JournalKey;
 import io.barnabas.protocol.primitive.Uuid;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.ToolRun;
+import io.barnabas.protocol.MessageWriter;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
-import io.barnabas.protocol.primitive.MessageWriter;
 import io.barnabas.protocol.storage.ProducerSnapshot;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.EndTransactionMarker;

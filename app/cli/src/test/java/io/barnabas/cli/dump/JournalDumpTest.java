@@ -8,7 +8,7 @@ import io.barnabas.environment.real.DiskThreads;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.ThreadShard;
 import io.barnabas.log.directory.LogDirectory;
-import io.barnabas.log.directory.PartitionMetadata;
+import io.barnabas.log.folder.PartitionMetadata;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalKey;
 import io.barnabas.log.journal.JournalSpan;

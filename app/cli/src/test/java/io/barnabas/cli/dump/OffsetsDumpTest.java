@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.ToolRun;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.MessageWriter;
 import io.barnabas.protocol.coordinator.ConsumerGroupMetadataKey;
 import io.barnabas.protocol.coordinator.ConsumerGroupMetadataValue;
 import io.barnabas.protocol.coordinator.GroupMetadataKey;
@@ -12,7 +13,6 @@ import io.barnabas.protocol.coordinator.GroupMetadataValue.MemberMetadata;
 import io.barnabas.protocol.coordinator.OffsetCommitKey;
 import io.barnabas.protocol.coordinator.OffsetCommitValue;
 import io.barnabas.protocol.message.ConsumerProtocolSubscription;
-import io.barnabas.protocol.primitive.MessageWriter;
 import io.barnabas.record.RecordBatchBuilder;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.cli.ToolRun;
 import io.barnabas.cli.front.BarnabasCommand;
 import io.barnabas.cli.topics.TopicsCommand;
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import io.barnabas.observability.status.ConsoleMemory;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.barnabas.cli.offsets.GetOffsetsCommand;
 import io.barnabas.cli.producer.ConsoleProducerCommand;
 import io.barnabas.cli.topics.TopicsCommand;
 import io.barnabas.environment.real.NioVolume;
-import io.barnabas.remotelog.Catalog;
+import io.barnabas.remotelog.catalog.Catalog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.barnabas.server.logging;
 
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import io.barnabas.observability.logging.LogFormat;
 import io.barnabas.observability.logging.LogLevel;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package io.barnabas.backup.remote;
 
-import static io.barnabas.environment.task.Stages.outcome;
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.outcome;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.backup.Backup;
 import io.barnabas.backup.CurrentImage;
@@ -12,8 +12,8 @@ import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Tasks;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.BucketClaim;
@@ -23,8 +23,8 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.remotelog.Bucket;
 import io.barnabas.remotelog.BucketOwner;
-import io.barnabas.remotelog.RemotePartition;
-import io.barnabas.remotelog.ShardStore;
+import io.barnabas.remotelog.catalog.RemotePartition;
+import io.barnabas.remotelog.catalog.ShardStore;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,13 +1,13 @@
 package io.barnabas.backup.remote;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.backup.RestorePoint;
 import io.barnabas.backup.RestorePoints;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.observability.status.BackupStatus;
-import io.barnabas.remotelog.ShardStore;
+import io.barnabas.remotelog.catalog.ShardStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

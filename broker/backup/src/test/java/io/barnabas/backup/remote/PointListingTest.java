@@ -6,7 +6,7 @@ import io.barnabas.backup.RestorePoint;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
 import io.barnabas.observability.status.BackupStatus;
-import io.barnabas.remotelog.ShardStore;
+import io.barnabas.remotelog.catalog.ShardStore;
 import io.barnabas.simulated.SimulatedObjectStore;
 import io.barnabas.simulated.SimulatedWorld;
 import java.nio.ByteBuffer;

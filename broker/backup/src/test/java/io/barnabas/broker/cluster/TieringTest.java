@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.log.LocalTier;
+import io.barnabas.log.partition.LocalTier;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;

@@ -1,10 +1,10 @@
 package io.barnabas.mirror.early;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorPlaceholder;
 import io.barnabas.mirrorsource.SourceCluster;

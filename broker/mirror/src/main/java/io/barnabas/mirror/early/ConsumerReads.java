@@ -3,7 +3,7 @@ package io.barnabas.mirror.early;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.mirror.MirrorAnswer;

@@ -1,14 +1,14 @@
 package io.barnabas.mirror.early;
 
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.config.acl.ResourceType;
-import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.group.offset.OffsetCopies;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
 import io.barnabas.protocol.message.OffsetCommitRequest;

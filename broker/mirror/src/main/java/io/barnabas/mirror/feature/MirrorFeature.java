@@ -1,11 +1,11 @@
 package io.barnabas.mirror.feature;
 
 import io.barnabas.broker.cluster.NodeServices;
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.feature.BrokerServices;
 import io.barnabas.broker.feature.FeatureMetrics;
 import io.barnabas.broker.feature.NodeFeature;
 import io.barnabas.broker.handler.mirror.MirrorRequests;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.broker.request.RequestHook;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;

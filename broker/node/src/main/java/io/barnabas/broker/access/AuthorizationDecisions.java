@@ -1,7 +1,7 @@
 package io.barnabas.broker.access;
 
 import static io.barnabas.broker.access.ApiPermissions.TO_SUBSCRIBE;
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.config.acl.Operation;
 import io.barnabas.config.acl.ResourceType;

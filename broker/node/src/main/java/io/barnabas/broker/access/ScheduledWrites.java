@@ -5,7 +5,7 @@ import io.barnabas.config.acl.ResourceType;
 import io.barnabas.config.topic.ScheduleSettings;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Permit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 

@@ -1,14 +1,14 @@
 package io.barnabas.broker.cluster;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.config.BrokerConfig;
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.environment.Transport;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.controller.ControllerLink;
@@ -118,7 +118,7 @@ public final class ActiveController implements ControllerLink {
    *
    * @param address where other nodes reach this node's controller, if it has one
    */
-  static ActiveController of(
+  public static ActiveController of(
       BrokerConfig config,
       Shard home,
       NodeTransports network,

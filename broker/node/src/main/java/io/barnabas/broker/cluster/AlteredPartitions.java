@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Connects a broker's leaders with the controller, and with what the broker knows of its health.
  * Any shard may ask.
  */
-record AlteredPartitions(
+public record AlteredPartitions(
     IsrProposals proposals,
     Heartbeats heartbeats,
     StoppedPeers peers,

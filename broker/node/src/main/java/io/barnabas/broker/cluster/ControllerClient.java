@@ -1,14 +1,14 @@
 package io.barnabas.broker.cluster;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.TopicImage;
-import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -46,7 +46,7 @@ public final class ControllerClient {
     this.referrals = new LeaderRedirects(shard.clock());
   }
 
-  LeaderRedirects referrals() {
+  public LeaderRedirects referrals() {
     return referrals;
   }
 

@@ -1,12 +1,12 @@
 package io.barnabas.broker.cluster;
 
 import io.barnabas.config.BrokerConfig;
+import io.barnabas.environment.Backoff;
+import io.barnabas.environment.EarlyVerdict;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.EarlyVerdict;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.BrokerRegistration;
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * Tells the controller that this broker lives: first until it is in service, then every so often if
  * the controller is another process, and at the end that it leaves. To be used on the home shard.
  */
-final class Heartbeats {
+public final class Heartbeats {
   private static final Logger log = LoggerFactory.getLogger(Heartbeats.class);
 
   /** While something is waited for: records on their way, or leaders that are elected. */
@@ -70,7 +70,7 @@ final class Heartbeats {
   private boolean isFailing;
   private boolean isReplaced;
 
-  Heartbeats(
+  public Heartbeats(
       Shard home,
       ControllerLink controller,
       BrokerConfig config,
@@ -96,7 +96,7 @@ final class Heartbeats {
    * @param brokerEpoch what the registration gave
    * @param failed tells the log directories that can't be used
    */
-  CompletionStage<Void> start(long brokerEpoch, Supplier<List<Uuid>> failed) {
+  public CompletionStage<Void> start(long brokerEpoch, Supplier<List<Uuid>> failed) {
     failedDirectories = failed;
     epoch = brokerEpoch;
     takenNs = home.clock().monotonicNs();
@@ -123,7 +123,7 @@ final class Heartbeats {
   }
 
   /** Tells of a change at once: a single node sends no regular heartbeats. */
-  void reportCordoned(List<Uuid> directories) {
+  public void reportCordoned(List<Uuid> directories) {
     if (!directories.equals(cordoned == null ? List.of() : cordoned)) {
       cordoned = directories;
       if (epoch >= 0) {
@@ -133,7 +133,7 @@ final class Heartbeats {
   }
 
   /** The epoch of this run's registration, -1 before it. Any thread. */
-  long epoch() {
+  public long epoch() {
     return epoch;
   }
 
@@ -153,7 +153,7 @@ final class Heartbeats {
    * @param whileOverdue runs at each check that finds them so
    * @param onEnd runs when the controller takes one again
    */
-  void watch(Runnable whileOverdue, Runnable onEnd) {
+  public void watch(Runnable whileOverdue, Runnable onEnd) {
     onContact = onEnd;
     checkDueNs = home.clock().monotonicNs();
     tasks
@@ -190,12 +190,12 @@ final class Heartbeats {
   }
 
   /** How long ago the controller took the last one. Any thread. */
-  long silenceMs() {
+  public long silenceMs() {
     return isLocal ? 0 : TimeUnit.NANOSECONDS.toMillis(home.clock().monotonicNs() - takenNs);
   }
 
   /** Hands over what this broker leads; completes when others lead it, or nobody can. */
-  CompletionStage<Void> leave() {
+  public CompletionStage<Void> leave() {
     boolean isAlone = controller.image().brokers().size() < 2;
     if (isAlone || !inService.isDone()) {
       end();
@@ -207,7 +207,7 @@ final class Heartbeats {
     return left;
   }
 
-  void end() {
+  public void end() {
     tasks.close();
     left.complete(null);
   }

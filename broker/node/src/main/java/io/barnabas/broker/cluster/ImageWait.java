@@ -1,7 +1,7 @@
 package io.barnabas.broker.cluster;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.concurrent.CompletableFuture;

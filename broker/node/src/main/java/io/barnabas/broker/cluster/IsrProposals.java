@@ -1,7 +1,7 @@
 package io.barnabas.broker.cluster;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.LongAdder;
  * commit makes every broker fetch the metadata, so changes that wait share the next request.
  * Confined to the home shard.
  */
-final class IsrProposals {
+public final class IsrProposals {
   /** Keeps a request's records far below the limit of one metadata batch. */
   private static final int MAX_PARTITIONS = 1_000;
 
@@ -44,7 +44,7 @@ final class IsrProposals {
 
   private record Key(Uuid topicId, int partition) {}
 
-  IsrProposals(Shard home, int nodeId, Heartbeats heartbeats, ControllerClient controller) {
+  public IsrProposals(Shard home, int nodeId, Heartbeats heartbeats, ControllerClient controller) {
     this.home = home;
     this.nodeId = nodeId;
     this.heartbeats = heartbeats;
@@ -58,7 +58,7 @@ final class IsrProposals {
   }
 
   /** How many proposals have failed. Any thread. */
-  long failures() {
+  public long failures() {
     return failures.sum();
   }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * the election. Advertising the likely successor as leader makes them connect there and learn the
  * higher leader epoch. Thread-safe.
  */
-final class LeaderRedirects {
+public final class LeaderRedirects {
   /** How long a referral lasts. Covers two client back-offs of up to a second each. */
   private static final long REFERRAL_NS = 3_000_000_000L;
 
@@ -54,12 +54,12 @@ final class LeaderRedirects {
    * Cancels all referrals, because a broker that they may name is down. Leaders that are still
    * isolated start new referrals.
    */
-  void withdraw() {
+  public void withdraw() {
     referrals.clear();
   }
 
   /** Removes expired referrals. */
-  void expire() {
+  public void expire() {
     referrals.values().removeIf(it -> clock.monotonicNs() - it.sinceNs() > REFERRAL_NS + PAUSE_NS);
   }
 

@@ -1,17 +1,17 @@
 package io.barnabas.broker.cluster;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.config.BrokerConfig;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Backoff;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.BrokerRegistration.Endpoint;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;
-import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.observability.status.NodeRelease;
 import io.barnabas.observability.status.TaskStatus;
 import io.barnabas.protocol.ErrorCode;
@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class OlderNodes {
   /** Brokers and controllers register with it. Kafka refuses a range that lacks level 0. */
-  static final FeatureRange RELEASE =
+  public static final FeatureRange RELEASE =
       new FeatureRange(NodeRelease.FEATURE, (short) 0, NodeRelease.LEVEL);
 
   private static final Logger log = LoggerFactory.getLogger(OlderNodes.class);
@@ -74,7 +74,7 @@ public final class OlderNodes {
    * Fails with {@link MetadataStoreException} if an older node is running. Otherwise a controller
    * begins to watch for older nodes that join later.
    */
-  CompletionStage<Void> requireNone() {
+  public CompletionStage<Void> requireNone() {
     return survey()
         .thenAccept(
             found -> {

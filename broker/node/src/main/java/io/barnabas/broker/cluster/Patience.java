@@ -1,11 +1,11 @@
 package io.barnabas.broker.cluster;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.config.BrokerConfig;
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.net.InetSocketAddress;
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Repeats what a broker asks of the controller at its start while nobody answers, for as long as
  * {@code initial.broker.registration.timeout.ms} allows. To be used on one shard.
  */
-final class Patience {
+public final class Patience {
   private static final Logger log = LoggerFactory.getLogger(Patience.class);
   private static final long RETRY_MS = 100;
 
@@ -30,19 +30,19 @@ final class Patience {
   private final long timeoutMs;
   private boolean hasComplained;
 
-  static Patience of(BrokerConfig config, Shard shard) {
+  public static Patience of(BrokerConfig config, Shard shard) {
     return of(config, shard, describe(config.cluster().controllers()));
   }
 
   /**
    * @param controllers how messages name the controllers that are tried
    */
-  static Patience of(BrokerConfig config, Shard shard, String controllers) {
+  public static Patience of(BrokerConfig config, Shard shard, String controllers) {
     return new Patience(shard, controllers, config.cluster().initialRegistrationTimeoutMs());
   }
 
   /** Formats the addresses of controllers for a message. */
-  static String describe(List<InetSocketAddress> controllers) {
+  public static String describe(List<InetSocketAddress> controllers) {
     return controllers.stream()
         .map(address -> address.getHostString() + ":" + address.getPort())
         .collect(Collectors.joining(" or "));
@@ -55,7 +55,7 @@ final class Patience {
   }
 
   /** Fails as the last try did, with {@link UnreachableControllerException} if nobody answered. */
-  <R> CompletionStage<R> untilAnswered(Supplier<CompletionStage<R>> question) {
+  public <R> CompletionStage<R> untilAnswered(Supplier<CompletionStage<R>> question) {
     return new Tasks(shard)
         .retry("broker registration", Backoff.fixed(RETRY_MS), timeoutMs, this::mayPass, question)
         .exceptionallyCompose(recovery(last -> CompletableFuture.failedStage(told(last))));

@@ -19,7 +19,7 @@ public final class PublishedImage implements Supplier<ClusterImage> {
     return image;
   }
 
-  void publish(ClusterImage newImage) {
+  public void publish(ClusterImage newImage) {
     image = newImage;
   }
 }

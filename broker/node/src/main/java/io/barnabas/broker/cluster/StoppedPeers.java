@@ -1,7 +1,7 @@
 package io.barnabas.broker.cluster;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.session.BrokerProbe;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * broker may itself be isolated, or a stopped broker's machine may since have been switched off.
  * Thread-safe.
  */
-final class StoppedPeers {
+public final class StoppedPeers {
   /** Checks by all partitions within this time share one connection attempt. */
   private static final long GATHER_MS = 50;
 
@@ -46,7 +46,7 @@ final class StoppedPeers {
   private record Finding(boolean isDown, boolean hasResponded, long contactNs) {}
 
   /** {@code onStopped} runs on the home shard when a broker is first found to be down. */
-  StoppedPeers(
+  public StoppedPeers(
       Shard home,
       Heartbeats heartbeats,
       Supplier<ClusterImage> image,

@@ -39,7 +39,7 @@ public record TopicTerms(
   }
 
   /** The local retention of a tiered topic stays. */
-  TopicTerms withoutRetention() {
+  public TopicTerms withoutRetention() {
     LogConfig it = logConfig;
     Retention none = new Retention(-1, -1, it.retention().compact());
     return new TopicTerms(
@@ -59,7 +59,7 @@ public record TopicTerms(
   }
 
   /** The terms of one partition on a broker. */
-  ReplicaTerms on(
+  public ReplicaTerms on(
       int number, PartitionImage partition, @Nullable PartitionImage before, int broker) {
     Assignment assignment =
         new Assignment(

@@ -1,4 +1,4 @@
-/** The broker's place in its cluster: the published image, and what follows from its changes. */
+/** The node's links to the active controller, and the image that it publishes. */
 @NullMarked
 package io.barnabas.broker.cluster;
 

@@ -2,7 +2,7 @@ package io.barnabas.broker.console;
 
 import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.cluster.LastResult;
-import io.barnabas.broker.metrics.BrokerMetrics;
+import io.barnabas.broker.health.BrokerMetrics;
 import io.barnabas.broker.storage.SlowDisks;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
@@ -12,7 +12,7 @@ import io.barnabas.config.acl.Requester;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.observability.login.Accounts;
+import io.barnabas.observability.status.Accounts;
 import io.barnabas.observability.status.AuditEvent;
 import io.barnabas.observability.status.BrokerFigures;
 import io.barnabas.observability.status.BrokerTraffic;

@@ -1,16 +1,16 @@
 package io.barnabas.broker.console;
 
-import static io.barnabas.broker.cluster.ClusterMember.MAX_SILENCE_MS;
+import static io.barnabas.broker.member.ClusterMember.MAX_SILENCE_MS;
 import static io.barnabas.observability.status.ClusterHealth.NO_CONTROLLER;
 
 import io.barnabas.broker.cluster.ActiveController;
-import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.LastResult;
-import io.barnabas.broker.metrics.BrokerMetrics;
+import io.barnabas.broker.health.BrokerMetrics;
+import io.barnabas.broker.member.ClusterMember;
 import io.barnabas.config.BrokerConfig;
-import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.EffectiveConfig;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.observability.status.ClusterHealth;

@@ -1,21 +1,21 @@
 package io.barnabas.broker.controller;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.cluster.LeadersAnswer;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.config.acl.Requester;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.RefusedException;
-import io.barnabas.protocol.RequestFrame;
-import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.protocol.frame.RequestFrame;
+import io.barnabas.protocol.frame.ResponseFrame;
 import io.barnabas.protocol.message.DefaultPrincipalData;
 import io.barnabas.protocol.message.EnvelopeRequest;
 import io.barnabas.protocol.message.EnvelopeResponse;

@@ -2,13 +2,13 @@ package io.barnabas.broker.controller;
 
 import static io.barnabas.broker.access.ApiPermissions.operationOn;
 import static io.barnabas.config.acl.ResourceType.CLUSTER;
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.config.acl.Operation;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.session.BrokerSessions;
 import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.metadata.store.SharedStore;

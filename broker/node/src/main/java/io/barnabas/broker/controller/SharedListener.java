@@ -15,7 +15,7 @@ import io.barnabas.plugin.Asker;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.Principal;
-import io.barnabas.protocol.RequestFrame;
+import io.barnabas.protocol.frame.RequestFrame;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;

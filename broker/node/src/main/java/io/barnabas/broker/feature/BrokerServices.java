@@ -1,9 +1,9 @@
 package io.barnabas.broker.feature;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
-import io.barnabas.broker.handler.LogDirReport;
 import io.barnabas.broker.share.HostedShares;
-import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.broker.storage.LogDirReport;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;

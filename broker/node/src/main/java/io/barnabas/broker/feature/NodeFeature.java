@@ -5,7 +5,7 @@ import io.barnabas.broker.cluster.TopicTerms;
 import io.barnabas.broker.request.ProduceRule;
 import io.barnabas.broker.request.RequestHook;
 import io.barnabas.config.BrokerConfig;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.ImageDelta;

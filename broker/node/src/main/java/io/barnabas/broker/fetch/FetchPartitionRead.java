@@ -1,10 +1,11 @@
 package io.barnabas.broker.fetch;
 
 import io.barnabas.broker.partition.PartitionQuestion;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.replication.FetchPartition;
 import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Reading;
@@ -12,7 +13,6 @@ import io.barnabas.replication.ReplicaRead;
 import io.barnabas.replication.Role;
 import io.barnabas.replication.Subscription;
 import io.barnabas.replication.Subscription.Advice;
-import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.repair.ReplicaLifecycle;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,6 +1,6 @@
 package io.barnabas.broker.fetch;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.environment.FileSlice;
@@ -13,10 +13,10 @@ import io.barnabas.log.TopicPartition;
 import io.barnabas.log.integrity.ReadCheck;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.replication.FetchPartition;
 import io.barnabas.replication.Reading;
 import io.barnabas.replication.ReplicaRead;
 import io.barnabas.replication.Subscription.Advice;
-import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.fetch.SessionPartition;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -2,8 +2,8 @@ package io.barnabas.broker.fetch;
 
 import io.barnabas.environment.DeadlineTimer;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.environment.Stages;
+import io.barnabas.replication.FetchPartition;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

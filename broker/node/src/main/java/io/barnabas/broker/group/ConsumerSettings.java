@@ -5,9 +5,9 @@ import io.barnabas.config.CoordinatorConfig;
 import io.barnabas.config.GroupValues;
 import io.barnabas.coordinator.group.consumer.ConsumerGroupSettings;
 import io.barnabas.coordinator.group.consumer.MigrationPolicy;
-import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.EffectiveConfig;
 import java.util.function.Supplier;
 
 /**

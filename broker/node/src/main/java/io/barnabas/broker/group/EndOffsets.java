@@ -1,14 +1,14 @@
 package io.barnabas.broker.group;
 
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.replication.LogBound;
 import io.barnabas.replication.PartitionLeader;
-import io.barnabas.replication.fetch.LogBound;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;

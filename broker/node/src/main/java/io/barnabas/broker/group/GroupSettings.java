@@ -2,7 +2,7 @@ package io.barnabas.broker.group;
 
 import io.barnabas.config.CoordinatorConfig;
 import io.barnabas.config.InvalidConfigException;
-import io.barnabas.coordinator.group.GroupConfig;
+import io.barnabas.coordinator.group.assembly.GroupConfig;
 import io.barnabas.coordinator.group.assignor.PartitionAssignor;
 import io.barnabas.coordinator.group.assignor.RangeAssignor;
 import io.barnabas.coordinator.group.assignor.UniformAssignor;

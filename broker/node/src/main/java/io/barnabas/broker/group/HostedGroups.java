@@ -1,18 +1,18 @@
 package io.barnabas.broker.group;
 
-import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.coordinator.CoordinatorTopic;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.coordinator.PartitionCoordinatorLog;
 import io.barnabas.broker.coordinator.ShardCoordinators;
+import io.barnabas.broker.member.ClusterMember;
 import io.barnabas.broker.metrics.GroupCounters;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.ClusterConfig;
 import io.barnabas.config.CoordinatorConfig;
-import io.barnabas.coordinator.group.GroupConfig;
-import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupRecordTypes;
 import io.barnabas.coordinator.group.TopicCatalog;
+import io.barnabas.coordinator.group.assembly.GroupConfig;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.runtime.CoordinatorRuntime;
 import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;

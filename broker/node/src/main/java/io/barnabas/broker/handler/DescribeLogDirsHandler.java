@@ -1,10 +1,11 @@
 package io.barnabas.broker.handler;
 
-import io.barnabas.broker.handler.LogDirReport.LogDir;
-import io.barnabas.broker.handler.LogDirReport.LogSize;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.broker.storage.LogDirReport;
+import io.barnabas.broker.storage.LogDirReport.LogDir;
+import io.barnabas.broker.storage.LogDirReport.LogSize;
 import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;

@@ -1,6 +1,6 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.access.Sifted;

@@ -2,7 +2,7 @@ package io.barnabas.broker.handler;
 
 import static io.barnabas.broker.access.ApiPermissions.TO_CREATE_TOPIC;
 import static io.barnabas.config.acl.ResourceType.TOPIC;
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.access.PendingChanges;
 import io.barnabas.broker.access.Rights;
@@ -13,7 +13,7 @@ import io.barnabas.broker.coordinator.CoordinatorTopic;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.config.BrokerConfig;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.controller.TopicNameRules;
 import io.barnabas.metadata.image.ClusterImage;

@@ -6,7 +6,7 @@ import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.message.OffsetForLeaderEpochRequest;

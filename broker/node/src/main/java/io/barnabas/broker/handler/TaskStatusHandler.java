@@ -7,7 +7,7 @@ import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.config.acl.Operation;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.network.ProcessResources;
 import io.barnabas.observability.BuildInfo;
 import io.barnabas.observability.status.ConsoleMemory;

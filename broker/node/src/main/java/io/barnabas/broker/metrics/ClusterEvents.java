@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts and logs changes to the cluster's metadata. Confined to the home shard. */
-final class ClusterEvents implements ImageListener, ControllerObserver {
+public final class ClusterEvents implements ImageListener, ControllerObserver {
   private final BrokerConfig config;
   private final Controller controller;
   private final Clock clock;
@@ -30,7 +30,7 @@ final class ClusterEvents implements ImageListener, ControllerObserver {
   private long activeControllers = 1;
 
   /** A snapshot of the counts since startup, which any thread may read. */
-  record Counts(
+  public record Counts(
       long isrShrinks,
       long isrExpands,
       long uncleanElections,
@@ -50,7 +50,7 @@ final class ClusterEvents implements ImageListener, ControllerObserver {
     this.appliedMs = clock.wallMs();
   }
 
-  static ClusterEvents of(BrokerConfig config, Controller controller, Clock clock) {
+  public static ClusterEvents of(BrokerConfig config, Controller controller, Clock clock) {
     ClusterEvents events = new ClusterEvents(config, controller, clock);
     controller.addListener(events);
     controller.observe(events);
@@ -102,11 +102,11 @@ final class ClusterEvents implements ImageListener, ControllerObserver {
   }
 
   /** May be called from any thread. */
-  long uncleanElections() {
+  public long uncleanElections() {
     return uncleanElections.get();
   }
 
-  Counts counts() {
+  public Counts counts() {
     long nowNs = clock.monotonicNs();
     return new Counts(
         isrShrinks,

@@ -50,7 +50,7 @@ public final class GroupCounters implements GroupMetrics, CoordinatorMetrics {
   }
 
   /** The sums since the start. */
-  GroupActivity figures() {
+  public GroupActivity figures() {
     return new GroupActivity(
         offsetCommits.sum(),
         classicRebalances.sum(),
@@ -61,7 +61,7 @@ public final class GroupCounters implements GroupMetrics, CoordinatorMetrics {
         streamsRebalances.sum());
   }
 
-  double averageLoadMs() {
+  public double averageLoadMs() {
     return loadNs.sum() / 1e6 / Math.max(1, loads.sum());
   }
 }

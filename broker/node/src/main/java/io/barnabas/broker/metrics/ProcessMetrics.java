@@ -1,7 +1,7 @@
 package io.barnabas.broker.metrics;
 
+import io.barnabas.environment.Supervisor.Trouble;
 import io.barnabas.environment.real.ProcessTasks;
-import io.barnabas.environment.task.Supervisor.Trouble;
 import io.barnabas.observability.BuildInfo;
 import io.barnabas.observability.logging.DroppedLines;
 import io.barnabas.observability.metrics.MetricSource;

@@ -2,7 +2,7 @@ package io.barnabas.broker.metrics;
 
 import io.barnabas.broker.partition.ReplicatedBytes;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.observability.status.RequestFigures;
 import io.barnabas.observability.status.Traffic;
 import io.barnabas.protocol.ApiKey;
@@ -48,7 +48,7 @@ public final class ShardMetrics {
   }
 
   /** Counters that are kept for as long as their topic exists. */
-  ShardMetrics(Shard shard, Predicate<String> exists) {
+  public ShardMetrics(Shard shard, Predicate<String> exists) {
     this.exists = exists;
     this.shard = shard;
   }
@@ -91,7 +91,7 @@ public final class ShardMetrics {
   }
 
   /** Completes on the asker's shard with the number of frames that came from the network. */
-  CompletionStage<Long> countFrames(Shard asker) {
+  public CompletionStage<Long> countFrames(Shard asker) {
     return Stages.ask(asker, shard, () -> CompletableFuture.completedStage(frames));
   }
 
@@ -100,7 +100,7 @@ public final class ShardMetrics {
   }
 
   /** A node's controller has counters of its own, of which only these join the broker's. */
-  void addConnectionsTo(Totals totals) {
+  public void addConnectionsTo(Totals totals) {
     listeners.forEach(
         (listener, counts) ->
             totals.addConnections(listener, shard.index(), counts.snapshot(nowNs())));
@@ -209,12 +209,12 @@ public final class ShardMetrics {
   }
 
   /** Forgets the topics that are gone. */
-  void keepOnly(Collection<String> existing) {
+  public void keepOnly(Collection<String> existing) {
     topics.keySet().retainAll(existing);
   }
 
   /** A copy of everything, for another thread. */
-  Totals totals() {
+  public Totals totals() {
     long nowNs = nowNs();
     Totals totals = new Totals();
     totals.requests.putAll(requests());
@@ -253,13 +253,13 @@ public final class ShardMetrics {
     return figures;
   }
 
-  Map<String, Traffic> topics() {
+  public Map<String, Traffic> topics() {
     Map<String, Traffic> figures = new HashMap<>();
     topics.forEach((topic, counters) -> figures.put(topic, counters.figures()));
     return figures;
   }
 
-  Traffic allTopics() {
+  public Traffic allTopics() {
     return allTopics.figures();
   }
 }

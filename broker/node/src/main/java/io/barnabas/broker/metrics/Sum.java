@@ -4,7 +4,7 @@ import io.barnabas.observability.metrics.MetricType;
 import io.barnabas.observability.metrics.MetricWriter;
 
 /** The metrics that are sums over all shards, with Kafka's names. */
-enum Sum {
+public enum Sum {
   BYTES_REJECTED(MetricTypes.TOPICS, "BytesRejectedPerSec", "bytes"),
   INVALID_CRC(MetricTypes.TOPICS, "InvalidMessageCrcRecordsPerSec", "requests"),
   INVALID_MAGIC(MetricTypes.TOPICS, "InvalidMagicNumberRecordsPerSec", "requests"),

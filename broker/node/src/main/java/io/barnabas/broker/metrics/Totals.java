@@ -17,21 +17,21 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The counts of one shard, or the sum of several shards' counts. Not thread-safe. */
-final class Totals {
-  final Map<String, RequestFigures> requests = new HashMap<>();
-  final Map<String, RequestFigures> fetches = new HashMap<>();
-  final Map<String, Traffic> topics = new HashMap<>();
-  final List<PartitionFigures> partitions = new ArrayList<>();
-  final List<GroupCount> groups = new ArrayList<>();
+public final class Totals {
+  public final Map<String, RequestFigures> requests = new HashMap<>();
+  public final Map<String, RequestFigures> fetches = new HashMap<>();
+  public final Map<String, Traffic> topics = new HashMap<>();
+  public final List<PartitionFigures> partitions = new ArrayList<>();
+  public final List<GroupCount> groups = new ArrayList<>();
 
   /** Partitions of the offsets topic, by their state. */
-  final Map<String, Integer> coordinators = new TreeMap<>();
+  public final Map<String, Integer> coordinators = new TreeMap<>();
 
   /** The directory of each log whose compaction has failed permanently. */
-  final List<Path> uncleanable = new ArrayList<>();
+  public final List<Path> uncleanable = new ArrayList<>();
 
-  Traffic allTopics = Traffic.NONE;
-  long maxLag;
+  public Traffic allTopics = Traffic.NONE;
+  public long maxLag;
   private final Map<Sum, Long> sums = new EnumMap<>(Sum.class);
 
   /** Keyed by metric name, then by request name. */
@@ -57,7 +57,7 @@ final class Totals {
     return connections.computeIfAbsent(attribute, _ -> new LinkedHashMap<>());
   }
 
-  void add(Sum sum, long value) {
+  public void add(Sum sum, long value) {
     sums.merge(sum, value, Long::sum);
   }
 
@@ -65,7 +65,7 @@ final class Totals {
     phases.computeIfAbsent(metric, _ -> new TreeMap<>()).merge(request, samples, Samples::plus);
   }
 
-  void add(Totals other) {
+  public void add(Totals other) {
     other.requests.forEach((api, it) -> requests.merge(api, it, RequestFigures::plus));
     other.fetches.forEach((kind, it) -> fetches.merge(kind, it, RequestFigures::plus));
     other.topics.forEach((topic, it) -> topics.merge(topic, it, Traffic::plus));
@@ -86,7 +86,7 @@ final class Totals {
    * Writes the metrics that {@link io.barnabas.observability.status.BrokerFigures} does not
    * contain.
    */
-  void writeTo(MetricWriter out, boolean isBroker) {
+  public void writeTo(MetricWriter out, boolean isBroker) {
     phases.forEach(
         (metric, byRequest) ->
             byRequest.forEach(

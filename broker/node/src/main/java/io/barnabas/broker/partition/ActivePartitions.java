@@ -1,12 +1,12 @@
 package io.barnabas.broker.partition;
 
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Backoff;
+import io.barnabas.environment.Defects;
+import io.barnabas.environment.Tasks;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.Inventory;
+import io.barnabas.log.partition.PartitionLog;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

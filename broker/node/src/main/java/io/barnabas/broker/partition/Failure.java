@@ -1,9 +1,9 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.environment.Stages;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;

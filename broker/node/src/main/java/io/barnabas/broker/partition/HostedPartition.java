@@ -1,11 +1,11 @@
 package io.barnabas.broker.partition;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.Inventory;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.metadata.image.CoordinatorTopics;
 import io.barnabas.protocol.ErrorCode;

@@ -1,7 +1,7 @@
 package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;

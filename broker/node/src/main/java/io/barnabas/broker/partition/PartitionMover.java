@@ -1,13 +1,13 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Disk;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.LogLanes;
+import io.barnabas.log.state.LogLanes;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.replication.FutureReplica;
 import io.barnabas.replication.Replica;

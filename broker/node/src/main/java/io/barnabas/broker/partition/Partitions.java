@@ -1,9 +1,9 @@
 package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.log.integrity.Scrubber;
+import io.barnabas.log.partition.Scrubber;
 import io.barnabas.metadata.session.LeaderAckedTopics;
 import io.barnabas.replication.PartitionLeader;
 import java.util.ArrayList;

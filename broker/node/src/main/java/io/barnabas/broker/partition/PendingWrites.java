@@ -2,7 +2,7 @@ package io.barnabas.broker.partition;
 
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.concurrent.CompletableFuture;

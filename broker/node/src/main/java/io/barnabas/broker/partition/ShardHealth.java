@@ -1,9 +1,9 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.environment.Backoff;
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Tasks;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,14 +1,14 @@
 package io.barnabas.broker.partition;
 
-import static io.barnabas.environment.task.Defects.guardEach;
+import static io.barnabas.environment.Defects.guardEach;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Tasks;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.journal.Journal;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.segment.TailMemory;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.ErrorCode;

@@ -2,7 +2,7 @@ package io.barnabas.broker.produce;
 
 import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.log.AppendResult;
-import io.barnabas.log.producer.Verification;
+import io.barnabas.log.Verification;
 import io.barnabas.replication.Acknowledgement;
 import io.barnabas.replication.PartitionLeader;
 import java.nio.ByteBuffer;

@@ -20,7 +20,7 @@ import io.barnabas.config.acl.Operation;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;

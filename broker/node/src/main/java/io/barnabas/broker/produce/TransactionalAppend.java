@@ -5,7 +5,7 @@ import io.barnabas.broker.transaction.TransactionalProducer;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LogException;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.log.producer.Verification;
+import io.barnabas.log.Verification;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.replication.Acknowledgement;
 import io.barnabas.replication.PartitionLeader;

@@ -2,9 +2,9 @@ package io.barnabas.broker.quota;
 
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.FrameHandler;
-import io.barnabas.environment.task.Stages;
 
 /**
  * Closes the connections of an address that makes too many (KIP-612). They are not served, and not

@@ -6,7 +6,7 @@ import io.barnabas.config.quota.QuotaLimit;
 import io.barnabas.config.quota.QuotaSettings;
 import io.barnabas.config.quota.Quotas;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.primitive.Uuid;

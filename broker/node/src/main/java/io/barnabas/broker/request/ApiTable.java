@@ -7,7 +7,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.network.PeerLogLimit;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.protocol.frame.ResponseFrame;
 import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.ApiVersionsResponse.ApiVersion;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package io.barnabas.broker.request;
 
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.plugin.ExternalAuthorizer;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;

@@ -1,6 +1,6 @@
 package io.barnabas.broker.security;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.config.BrokerConfig;
@@ -10,9 +10,9 @@ import io.barnabas.config.ConfigTable;
 import io.barnabas.config.InvalidConfigException;
 import io.barnabas.config.Listener;
 import io.barnabas.environment.Shard;
-import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.EffectiveConfig;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.security.login.InvalidLoginException;
 import io.barnabas.security.tls.InvalidTlsException;

@@ -1,7 +1,7 @@
 package io.barnabas.broker.share;
 
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.ShareConfig;
 import io.barnabas.coordinator.share.delivery.ShareWorld;
@@ -9,9 +9,9 @@ import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.EffectiveConfig;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;

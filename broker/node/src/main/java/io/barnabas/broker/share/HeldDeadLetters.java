@@ -1,6 +1,6 @@
 package io.barnabas.broker.share;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.partition.PartitionListener;
@@ -8,9 +8,9 @@ import io.barnabas.coordinator.share.delivery.ShareWorld;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareState;
 import io.barnabas.coordinator.share.state.StateBatch;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Backoff;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;

@@ -1,9 +1,9 @@
 package io.barnabas.broker.share;
 
 import io.barnabas.broker.cluster.ControllerClient;
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.coordinator.share.delivery.LockMemory;
 import io.barnabas.coordinator.share.delivery.ShareCounters;

@@ -2,7 +2,7 @@ package io.barnabas.broker.share;
 
 import io.barnabas.environment.DividedMemory;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.replication.Permits;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;

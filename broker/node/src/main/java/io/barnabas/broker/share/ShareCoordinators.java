@@ -1,6 +1,6 @@
 package io.barnabas.broker.share;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.coordinator.CoordinatorTopic;
 import io.barnabas.broker.coordinator.HostedCoordinators;
@@ -16,8 +16,8 @@ import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.share.state.ShareCoordinator;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.StateMemory;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorTopic;

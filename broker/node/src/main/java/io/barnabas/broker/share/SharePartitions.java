@@ -10,7 +10,7 @@ import io.barnabas.coordinator.share.session.ShareSessions;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;

@@ -2,12 +2,12 @@ package io.barnabas.broker.share;
 
 import static io.barnabas.broker.share.ShareStateMessages.only;
 import static io.barnabas.broker.share.ShareStateMessages.requireSuccess;
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.broker.cluster.InternalTopics;
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.share.state.ShareCoordinator;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
@@ -15,9 +15,9 @@ import io.barnabas.coordinator.share.state.ShareState;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
 import io.barnabas.coordinator.share.state.ShareStateStore;
 import io.barnabas.coordinator.share.state.ShareStateSummary;
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;

@@ -3,7 +3,7 @@ package io.barnabas.broker.share;
 import io.barnabas.broker.share.SharePartitions.Target;
 import io.barnabas.coordinator.share.delivery.SharePartition;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.barnabas.broker.storage;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
-import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.broker.peer.OtherBrokers;
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.directory.LogDirectory;

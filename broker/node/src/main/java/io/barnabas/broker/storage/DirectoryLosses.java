@@ -1,21 +1,21 @@
 package io.barnabas.broker.storage;
 
-import static io.barnabas.environment.task.Stages.outcome;
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.outcome;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.FileChange;
-import io.barnabas.log.directory.DataLossMarker;
 import io.barnabas.log.directory.IncarnationFile;
 import io.barnabas.log.directory.LogDirectory;
-import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.folder.DataLossMarker;
+import io.barnabas.log.folder.MetaProperties;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.protocol.primitive.Uuid;

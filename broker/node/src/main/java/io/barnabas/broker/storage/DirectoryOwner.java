@@ -1,6 +1,6 @@
 package io.barnabas.broker.storage;
 
-import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.folder.MetaProperties;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@ package io.barnabas.broker.storage;
 
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Tasks;
 import io.barnabas.observability.status.SyncTimes;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.InSyncChanges;

@@ -2,7 +2,7 @@ package io.barnabas.broker.storage;
 
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Clock;
-import io.barnabas.environment.task.EarlyVerdict;
+import io.barnabas.environment.EarlyVerdict;
 import io.barnabas.metadata.election.Remainder;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package io.barnabas.broker.storage;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.log.directory.FolderEnd;
 import io.barnabas.log.directory.LogDirectory;
+import io.barnabas.log.folder.FolderEnd;
 import io.barnabas.metadata.image.BrokerRegistration;
 import java.util.ArrayList;
 import java.util.List;

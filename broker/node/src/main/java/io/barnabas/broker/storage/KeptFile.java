@@ -1,7 +1,7 @@
 package io.barnabas.broker.storage;
 
 import io.barnabas.broker.partition.CheckpointedOffsets;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.CheckpointFile;
 import io.barnabas.log.directory.LogDirectory;

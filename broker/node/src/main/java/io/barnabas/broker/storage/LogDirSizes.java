@@ -1,19 +1,18 @@
 package io.barnabas.broker.storage;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
-import io.barnabas.broker.handler.LogDirReport;
-import io.barnabas.broker.handler.LogDirReport.LogDir;
-import io.barnabas.broker.handler.LogDirReport.LogSize;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
+import io.barnabas.broker.storage.LogDirReport.LogDir;
+import io.barnabas.broker.storage.LogDirReport.LogSize;
 import io.barnabas.environment.DiskWait;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.directory.DiskSpace;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.replication.FutureReplica;
 import java.nio.file.Path;

@@ -1,20 +1,20 @@
 package io.barnabas.broker.storage;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.partition.PartitionPlace;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.directory.DiskSpace;
 import io.barnabas.log.directory.KafkaBarrier;
 import io.barnabas.log.directory.LogDirectory;
-import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.directory.MetaPropertiesBackup;
-import io.barnabas.log.directory.PartitionFolder;
+import io.barnabas.log.folder.MetaProperties;
+import io.barnabas.log.folder.PartitionFolder;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.metadata.store.KafkaMetadataLog;
 import io.barnabas.protocol.primitive.Uuid;

@@ -1,18 +1,18 @@
 package io.barnabas.broker.storage;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.FileLockedException;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogException;
 import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.directory.DirectorySurvey.Verdict;
 import io.barnabas.log.directory.LogDirectory;
-import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.folder.MetaProperties;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;

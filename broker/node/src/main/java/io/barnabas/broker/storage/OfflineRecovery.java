@@ -1,26 +1,26 @@
 package io.barnabas.broker.storage;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.partition.CheckpointedOffsets;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.LogListener;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.log.directory.FolderOwner;
 import io.barnabas.log.directory.Inventory;
 import io.barnabas.log.directory.LogDirectory;
-import io.barnabas.log.directory.PartitionFolder;
+import io.barnabas.log.folder.FolderOwner;
+import io.barnabas.log.folder.PartitionFolder;
 import io.barnabas.log.integrity.EpochCheckpoint;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalKey;
 import io.barnabas.log.journal.JournalTerms;
+import io.barnabas.log.partition.LogListener;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.segment.TailMemory;
 import io.barnabas.log.write.ShardJournal;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.barnabas.broker.storage;
 
 import io.barnabas.log.directory.LogDirectory;
-import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.folder.MetaProperties;
 import io.barnabas.protocol.primitive.Uuid;
 import java.nio.file.Path;
 

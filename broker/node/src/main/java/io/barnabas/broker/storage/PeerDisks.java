@@ -1,8 +1,8 @@
 package io.barnabas.broker.storage;
 
-import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.observability.status.SyncTimes;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.primitive.Uuid;

@@ -2,14 +2,14 @@ package io.barnabas.broker.storage;
 
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.log.directory.FolderOwner;
 import io.barnabas.log.directory.LogDirectory;
-import io.barnabas.log.directory.PartitionFolder;
-import io.barnabas.log.directory.PartitionMetadata;
+import io.barnabas.log.folder.FolderOwner;
+import io.barnabas.log.folder.PartitionFolder;
+import io.barnabas.log.folder.PartitionMetadata;
 import io.barnabas.log.journal.JournalKey;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;

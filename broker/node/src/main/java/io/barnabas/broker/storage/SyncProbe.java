@@ -1,14 +1,14 @@
 package io.barnabas.broker.storage;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
 import io.barnabas.replication.InSyncChanges;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -4,12 +4,12 @@ import static io.barnabas.metadata.takeover.RollbackReview.some;
 
 import io.barnabas.broker.storage.OfflineRecovery;
 import io.barnabas.environment.Volume;
-import io.barnabas.log.LocalTier;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.DirectorySummary;
 import io.barnabas.log.directory.KafkaBarrier;
-import io.barnabas.log.directory.PartitionFolder;
+import io.barnabas.log.folder.PartitionFolder;
 import io.barnabas.log.journal.Journal;
+import io.barnabas.log.partition.LocalTier;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.Tiering;

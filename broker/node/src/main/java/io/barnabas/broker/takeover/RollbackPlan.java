@@ -4,7 +4,7 @@ import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.DirectorySummary;
 import io.barnabas.log.directory.DirectorySurvey;
-import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.folder.MetaProperties;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;

@@ -5,7 +5,7 @@ import io.barnabas.broker.storage.ForeignDirectoryException;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.ZooKeeperSettings;
 import io.barnabas.environment.Volume;
-import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.folder.MetaProperties;
 import io.barnabas.metadata.takeover.Finding;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.zookeeper.Admission;

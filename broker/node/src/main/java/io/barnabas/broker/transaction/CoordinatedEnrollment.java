@@ -1,6 +1,6 @@
 package io.barnabas.broker.transaction;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.environment.Shard;

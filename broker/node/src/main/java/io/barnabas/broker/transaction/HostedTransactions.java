@@ -1,11 +1,11 @@
 package io.barnabas.broker.transaction;
 
-import io.barnabas.broker.cluster.ClusterMember;
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.coordinator.CoordinatorTopic;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.coordinator.PartitionCoordinatorLog;
 import io.barnabas.broker.coordinator.ShardCoordinators;
+import io.barnabas.broker.member.ClusterMember;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.ClusterConfig;
 import io.barnabas.config.TransactionTerms;

@@ -1,13 +1,13 @@
 package io.barnabas.broker.transaction;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.coordinator.transaction.MarkerWriter;
 import io.barnabas.coordinator.transaction.Participant;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;

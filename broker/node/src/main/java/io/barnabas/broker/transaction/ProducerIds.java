@@ -3,7 +3,7 @@ package io.barnabas.broker.transaction;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.coordinator.transaction.ProducerIdSource;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;

@@ -1,8 +1,8 @@
 package io.barnabas.broker.transaction;
 
 import io.barnabas.broker.cluster.InternalTopics;
-import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.coordinator.transaction.Participant;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;

@@ -2,9 +2,10 @@ package io.barnabas.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.broker.peer.ImageBrokers;
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.channel.MisroutedException;
 import io.barnabas.protocol.message.ApiVersionsRequest;

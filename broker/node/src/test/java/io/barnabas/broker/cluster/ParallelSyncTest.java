@@ -3,6 +3,7 @@ package io.barnabas.broker.cluster;
 import static io.barnabas.broker.simulated.SimulatedCluster.CONTROLLER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.broker.member.ClusterMember;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.security.Network;
 import io.barnabas.broker.simulated.SimulatedBroker;

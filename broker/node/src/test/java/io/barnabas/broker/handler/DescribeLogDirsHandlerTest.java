@@ -2,8 +2,8 @@ package io.barnabas.broker.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.broker.handler.LogDirReport.LogDir;
-import io.barnabas.broker.handler.LogDirReport.LogSize;
+import io.barnabas.broker.storage.LogDirReport.LogDir;
+import io.barnabas.broker.storage.LogDirReport.LogSize;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.simulated.SimulatedVolume;

@@ -2,8 +2,8 @@ package io.barnabas.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.task.Defects;
-import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.environment.Defects;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.protocol.ErrorCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.environment.Clock;
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Defects;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;

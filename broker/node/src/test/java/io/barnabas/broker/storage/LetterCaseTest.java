@@ -7,7 +7,7 @@ import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.environment.Volume;
-import io.barnabas.log.directory.PartitionMetadata;
+import io.barnabas.log.folder.PartitionMetadata;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;

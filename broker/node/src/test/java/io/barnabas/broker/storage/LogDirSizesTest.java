@@ -2,11 +2,11 @@ package io.barnabas.broker.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.broker.handler.LogDirReport.LogDir;
 import io.barnabas.broker.partition.LoneBroker;
 import io.barnabas.broker.partition.PartitionPlace;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
+import io.barnabas.broker.storage.LogDirReport.LogDir;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;

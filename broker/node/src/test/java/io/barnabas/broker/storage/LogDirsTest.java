@@ -7,7 +7,7 @@ import io.barnabas.log.LogException;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.DiskSpace;
 import io.barnabas.log.directory.LogDirectory;
-import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.folder.MetaProperties;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.simulated.FaultPlan.Fault;

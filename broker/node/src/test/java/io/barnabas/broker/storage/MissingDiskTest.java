@@ -11,7 +11,7 @@ import io.barnabas.broker.simulated.Topics;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.Mount;
 import io.barnabas.log.directory.DirectorySurvey;
-import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.folder.MetaProperties;
 import io.barnabas.observability.status.SyncTimes;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.DirectorySurvey;
-import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.folder.MetaProperties;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;

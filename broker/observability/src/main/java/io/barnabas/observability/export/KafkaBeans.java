@@ -1,7 +1,7 @@
 package io.barnabas.observability.export;
 
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.real.BlockingTask;
-import io.barnabas.environment.task.Defects;
 import io.barnabas.observability.metrics.MetricType;
 import io.barnabas.observability.metrics.Samples;
 import io.barnabas.observability.status.ObservedBroker;

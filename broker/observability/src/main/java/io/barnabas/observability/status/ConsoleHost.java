@@ -1,6 +1,5 @@
 package io.barnabas.observability.status;
 
-import io.barnabas.observability.login.Accounts;
 import java.util.List;
 
 /**

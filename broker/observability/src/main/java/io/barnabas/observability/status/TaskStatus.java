@@ -1,7 +1,7 @@
 package io.barnabas.observability.status;
 
+import io.barnabas.environment.Supervisor.Trouble;
 import io.barnabas.environment.real.ProcessTasks;
-import io.barnabas.environment.task.Supervisor.Trouble;
 import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.primitive.RawTaggedField;

@@ -3,7 +3,7 @@ package io.barnabas.observability.topics;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.protocol.Message;
-import io.barnabas.protocol.primitive.MessageWriter;
+import io.barnabas.protocol.MessageWriter;
 import io.barnabas.protocol.primitive.RawTaggedField;
 import io.barnabas.protocol.primitive.TaggedFields;
 import io.barnabas.protocol.schedule.ScheduleDetailsRequest;

@@ -3,7 +3,7 @@ package io.barnabas.observability.export;
 import io.barnabas.client.Cluster;
 import io.barnabas.observability.group.GroupLag;
 import io.barnabas.observability.group.PartitionLag;
-import io.barnabas.observability.login.Accounts;
+import io.barnabas.observability.status.Accounts;
 import io.barnabas.observability.status.AuditEvent;
 import io.barnabas.observability.status.BrokerFigures;
 import io.barnabas.observability.status.BrokerTraffic;

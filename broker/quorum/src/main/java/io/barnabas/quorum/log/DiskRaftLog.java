@@ -1,9 +1,9 @@
 package io.barnabas.quorum.log;
 
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.task.Defects;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.store.LogEnd;
-import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.quorum.log.BatchIndex.Entry;
 import io.barnabas.quorum.log.Segments.Place;
 import io.barnabas.record.RecordBatch;
@@ -59,7 +59,7 @@ public final class DiskRaftLog implements RaftLog {
   /**
    * Opens the log in a folder, which is made if it is not there.
    *
-   * @throws io.barnabas.metadata.store.MetadataStoreException if it is damaged
+   * @throws io.barnabas.metadata.MetadataStoreException if it is damaged
    */
   public static DiskRaftLog open(Volume volume, Path folder) throws IOException {
     volume.createDirectoriesDurably(folder);

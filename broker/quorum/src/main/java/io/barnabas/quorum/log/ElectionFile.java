@@ -1,8 +1,8 @@
 package io.barnabas.quorum.log;
 
 import io.barnabas.environment.Volume;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.store.ChecksummedFile;
-import io.barnabas.metadata.store.MetadataStoreException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

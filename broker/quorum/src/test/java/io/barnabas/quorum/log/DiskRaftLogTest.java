@@ -7,7 +7,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.environment.real.NioVolume;
-import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.record.RecordBatchBuilder;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,15 +1,15 @@
 package io.barnabas.zookeeper.feed;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.environment.Transport;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.store.CommittedBatch;
-import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.store.SharedStore;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;

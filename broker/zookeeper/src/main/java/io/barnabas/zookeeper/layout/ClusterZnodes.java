@@ -2,6 +2,7 @@ package io.barnabas.zookeeper.layout;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
@@ -10,7 +11,6 @@ import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.image.TopicsImage;
 import io.barnabas.metadata.store.MetadataRecordCodec;
-import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;
 import io.barnabas.zookeeper.session.Znodes;

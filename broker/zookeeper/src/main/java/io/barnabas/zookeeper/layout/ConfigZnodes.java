@@ -3,6 +3,7 @@ package io.barnabas.zookeeper.layout;
 import static io.barnabas.metadata.image.ConfigResource.ALL_BROKERS;
 
 import io.barnabas.config.ConfigTable;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
@@ -10,7 +11,6 @@ import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.TopicDelta;
 import io.barnabas.metadata.image.TopicsImage;
 import io.barnabas.metadata.mirror.MirrorLink;
-import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.mirror.LinkSettings;
 import java.util.List;

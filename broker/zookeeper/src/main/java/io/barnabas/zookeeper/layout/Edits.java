@@ -2,7 +2,7 @@ package io.barnabas.zookeeper.layout;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.metadata.MetadataStoreException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.metadata.MetadataStoreException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

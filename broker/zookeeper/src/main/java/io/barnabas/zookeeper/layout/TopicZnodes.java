@@ -1,6 +1,7 @@
 package io.barnabas.zookeeper.layout;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.controller.TopicNameRules;
 import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.ClusterImage;
@@ -10,7 +11,6 @@ import io.barnabas.metadata.image.TopicDelta;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.image.TopicsDelta;
 import io.barnabas.metadata.image.TopicsImage;
-import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.TopicRecord;
 import io.barnabas.protocol.primitive.Uuid;

@@ -3,7 +3,7 @@ package io.barnabas.zookeeper.session;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.config.ZooKeeperSettings;
-import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.metadata.MetadataStoreException;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collection;

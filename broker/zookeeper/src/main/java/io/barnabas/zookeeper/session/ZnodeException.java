@@ -1,6 +1,6 @@
 package io.barnabas.zookeeper.session;
 
-import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.metadata.MetadataStoreException;
 
 /** Tells why ZooKeeper has not done something that may work at the next try. */
 public abstract sealed class ZnodeException extends MetadataStoreException {

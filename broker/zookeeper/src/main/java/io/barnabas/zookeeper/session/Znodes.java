@@ -1,7 +1,7 @@
 package io.barnabas.zookeeper.session;
 
 import io.barnabas.config.ZooKeeperSettings;
-import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.metadata.MetadataStoreException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import io.barnabas.client.metadata.Node;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.network.ConnectionException;
 import io.barnabas.client.network.Connections;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.MisroutedException;

@@ -5,7 +5,7 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.MetadataReading;
 import io.barnabas.client.metadata.Outcome;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.Message;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,9 +1,9 @@
 package io.barnabas.client.cluster;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;

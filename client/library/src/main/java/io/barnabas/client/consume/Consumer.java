@@ -14,7 +14,7 @@ import io.barnabas.client.group.GroupMember;
 import io.barnabas.client.group.Subscription;
 import io.barnabas.client.group.assignor.Assignor;
 import io.barnabas.client.network.ClientLoop;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -9,7 +9,7 @@ import io.barnabas.client.cluster.Topics;
 import io.barnabas.client.network.Connections;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.channel.RequestTimeoutException;
 import io.barnabas.protocol.message.FetchResponse;

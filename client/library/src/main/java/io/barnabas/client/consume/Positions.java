@@ -5,7 +5,7 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Topics;
 import io.barnabas.client.consume.Place.Origin;
 import io.barnabas.client.group.CommittedOffset;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

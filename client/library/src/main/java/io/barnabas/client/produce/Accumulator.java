@@ -5,7 +5,7 @@ import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.LoopFuture;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.RecordBatchBuilder;
 import java.util.Arrays;

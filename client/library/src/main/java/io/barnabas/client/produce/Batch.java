@@ -3,7 +3,7 @@ package io.barnabas.client.produce;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.network.ClientLoop;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.record.RecordCursor;

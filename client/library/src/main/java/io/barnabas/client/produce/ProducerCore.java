@@ -4,7 +4,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.cluster.Topics;
 import io.barnabas.client.network.ClientLoop;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 

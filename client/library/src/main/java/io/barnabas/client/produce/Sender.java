@@ -11,7 +11,7 @@ import io.barnabas.client.group.Committer;
 import io.barnabas.client.produce.ProduceParts.Part;
 import io.barnabas.environment.DeadlineTimer;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.SimulatedBroker;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.HeartbeatRequest;
 import io.barnabas.protocol.message.JoinGroupRequest;

@@ -15,7 +15,7 @@ public final class Groups {
     this(undoLog, new HeapAccount());
   }
 
-  Groups(UndoLog undoLog, HeapAccount heap) {
+  public Groups(UndoLog undoLog, HeapAccount heap) {
     byId = new TrackedMap<>(undoLog, heap.attaching(Group::heap));
   }
 

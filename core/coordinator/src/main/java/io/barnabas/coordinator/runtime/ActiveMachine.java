@@ -2,12 +2,12 @@ package io.barnabas.coordinator.runtime;
 
 import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.environment.Clock;
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Tasks;
 import io.barnabas.environment.Timers;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.TransactionMarker;

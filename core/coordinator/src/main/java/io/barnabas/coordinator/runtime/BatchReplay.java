@@ -1,6 +1,6 @@
 package io.barnabas.coordinator.runtime;
 
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.record.BatchChecker;
 import io.barnabas.record.ControlRecordType;

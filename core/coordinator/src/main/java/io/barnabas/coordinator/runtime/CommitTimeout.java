@@ -1,8 +1,8 @@
 package io.barnabas.coordinator.runtime;
 
 import io.barnabas.environment.Clock;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.Collection;

@@ -2,9 +2,9 @@ package io.barnabas.coordinator.runtime;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Randomness;
+import io.barnabas.environment.Supervisor;
+import io.barnabas.environment.Tasks;
 import io.barnabas.environment.Timers;
-import io.barnabas.environment.task.Supervisor;
-import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;

@@ -1,10 +1,10 @@
 package io.barnabas.coordinator.runtime;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.record.InvalidBatchException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.barnabas.coordinator.runtime;
 
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Defects;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.RefusedException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

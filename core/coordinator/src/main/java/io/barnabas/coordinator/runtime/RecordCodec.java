@@ -2,7 +2,7 @@ package io.barnabas.coordinator.runtime;
 
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.Message;
-import io.barnabas.protocol.primitive.MessageWriter;
+import io.barnabas.protocol.MessageWriter;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

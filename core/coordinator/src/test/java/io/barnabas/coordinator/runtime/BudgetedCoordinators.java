@@ -1,8 +1,6 @@
 package io.barnabas.coordinator.runtime;
 
 import io.barnabas.coordinator.ProducerIdentity;
-import io.barnabas.coordinator.group.GroupConfig;
-import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupMetrics;
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.GroupRecordTypes;
@@ -10,6 +8,8 @@ import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.TopicCatalog.Topic;
+import io.barnabas.coordinator.group.assembly.GroupConfig;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.group.classic.ClassicConfig;
 import io.barnabas.coordinator.group.consumer.ConsumerProtocol;
 import io.barnabas.coordinator.group.consumer.UniformSettings;

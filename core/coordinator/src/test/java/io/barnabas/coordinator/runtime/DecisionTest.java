@@ -2,7 +2,7 @@ package io.barnabas.coordinator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import io.barnabas.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;

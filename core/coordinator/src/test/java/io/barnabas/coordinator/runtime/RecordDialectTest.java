@@ -3,9 +3,9 @@ package io.barnabas.coordinator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.coordinator.group.GroupRecordTypes;
+import io.barnabas.protocol.MessageReader;
 import io.barnabas.protocol.coordinator.OffsetCommitKey;
 import io.barnabas.protocol.coordinator.OffsetCommitValue;
-import io.barnabas.protocol.primitive.MessageReader;
 import io.barnabas.protocol.primitive.RawTaggedField;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,11 @@
 package io.barnabas.environment.real;
 
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Clock;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Supervisor;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Defects;
+import io.barnabas.environment.Supervisor;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;

@@ -2,9 +2,9 @@ package io.barnabas.environment.real;
 
 import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.CommitWork;
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.task.Defects;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;

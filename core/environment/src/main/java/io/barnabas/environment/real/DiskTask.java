@@ -1,8 +1,8 @@
 package io.barnabas.environment.real;
 
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.task.Defects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.barnabas.environment.real;
 
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

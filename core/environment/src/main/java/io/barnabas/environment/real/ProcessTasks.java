@@ -1,8 +1,8 @@
 package io.barnabas.environment.real;
 
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Supervisor;
-import io.barnabas.environment.task.Supervisor.Trouble;
+import io.barnabas.environment.Defects;
+import io.barnabas.environment.Supervisor;
+import io.barnabas.environment.Supervisor.Trouble;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.barnabas.environment.real;
 
 import io.barnabas.environment.Clock;
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Disk;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers;
-import io.barnabas.environment.task.Defects;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.SelectableChannel;

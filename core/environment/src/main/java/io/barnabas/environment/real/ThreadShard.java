@@ -1,12 +1,12 @@
 package io.barnabas.environment.real;
 
 import io.barnabas.environment.Clock;
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Disk;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Supervisor;
 import io.barnabas.environment.Timers;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Supervisor;
 import java.util.concurrent.RejectedExecutionException;
 
 /** A shard on a thread of its own, without a network; for tools and tests. */

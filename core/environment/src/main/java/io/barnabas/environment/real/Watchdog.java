@@ -3,7 +3,7 @@ package io.barnabas.environment.real;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;

@@ -2,7 +2,7 @@ package io.barnabas.environment.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.environment.CommitLane;
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Disk;
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.Lane;
-import io.barnabas.environment.task.Defects;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package io.barnabas.environment.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Timers.Timer;
-import io.barnabas.environment.task.Defects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

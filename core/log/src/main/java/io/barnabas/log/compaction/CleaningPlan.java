@@ -24,7 +24,7 @@ public record CleaningPlan(
   }
 
   /** How much of it is dirty, from 0 to 1. */
-  double dirtyRatio() {
+  public double dirtyRatio() {
     long dirtyBytes = bytes(dirty());
     long allBytes = bytes(segments);
     return allBytes == 0 ? 0 : (double) dirtyBytes / allBytes;

@@ -2,7 +2,7 @@ package io.barnabas.log.compaction;
 
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.FileChange;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;

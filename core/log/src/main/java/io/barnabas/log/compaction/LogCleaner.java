@@ -1,17 +1,17 @@
 package io.barnabas.log.compaction;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Lane;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
-import io.barnabas.log.LogState;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.Segments;
 import io.barnabas.log.segment.SwapFiles;
+import io.barnabas.log.state.LogState;
 import io.barnabas.record.InvalidBatchException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

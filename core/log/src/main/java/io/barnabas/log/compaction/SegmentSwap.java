@@ -1,14 +1,14 @@
 package io.barnabas.log.compaction;
 
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.log.LogState;
+import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.retention.DelayedDeletion;
 import io.barnabas.log.segment.Segment;
-import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.log.segment.Segments;
 import io.barnabas.log.segment.SwapFiles;
+import io.barnabas.log.state.LogState;
 import io.barnabas.log.write.WriteQueue;
 import java.io.IOException;
 import java.nio.file.Path;

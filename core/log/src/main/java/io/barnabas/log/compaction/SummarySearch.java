@@ -3,8 +3,8 @@ package io.barnabas.log.compaction;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.environment.Lane;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.log.LogState;
+import io.barnabas.environment.Stages;
+import io.barnabas.log.state.LogState;
 import io.barnabas.protocol.schedule.PendingRange;
 import io.barnabas.protocol.schedule.ScheduleHeaders;
 import io.barnabas.record.RecordBatch;

@@ -3,6 +3,7 @@ package io.barnabas.log.directory;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.MalformedFileException;
+import io.barnabas.log.folder.MetaProperties;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.barnabas.log.directory;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.Mount;
 import io.barnabas.environment.text.ShellWord;
+import io.barnabas.log.folder.MetaProperties;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.environment.Volume;
 import io.barnabas.log.LeaderEpochs;
-import io.barnabas.log.LocalTier;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.SegmentPaths;
+import io.barnabas.log.folder.DataLossMarker;
+import io.barnabas.log.folder.PartitionMetadata;
 import io.barnabas.log.integrity.Quarantine;
+import io.barnabas.log.partition.LocalTier;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.segment.Segment;
-import io.barnabas.log.segment.SegmentPaths;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

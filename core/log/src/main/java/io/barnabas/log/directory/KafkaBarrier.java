@@ -1,7 +1,7 @@
 package io.barnabas.log.directory;
 
 import io.barnabas.environment.Volume;
-import io.barnabas.log.LocalTier;
+import io.barnabas.log.partition.LocalTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

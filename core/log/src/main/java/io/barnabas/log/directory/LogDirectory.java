@@ -1,16 +1,18 @@
 package io.barnabas.log.directory;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.folder.MetaProperties;
+import io.barnabas.log.folder.PartitionFolder;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.log.journal.StaleJournal;

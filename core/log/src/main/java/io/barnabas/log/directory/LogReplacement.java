@@ -3,6 +3,8 @@ package io.barnabas.log.directory;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.LogIdentity;
+import io.barnabas.log.folder.FolderOwner;
+import io.barnabas.log.folder.PartitionFolder;
 import io.barnabas.log.segment.LogFolder;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;

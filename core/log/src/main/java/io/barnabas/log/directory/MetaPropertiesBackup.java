@@ -2,6 +2,8 @@ package io.barnabas.log.directory;
 
 import io.barnabas.environment.Volume;
 import io.barnabas.log.MalformedFileException;
+import io.barnabas.log.folder.GarbledIdCheck;
+import io.barnabas.log.folder.MetaProperties;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package io.barnabas.log.directory;
 
+import io.barnabas.log.CheckpointFormat;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.TopicPartition;
 import java.nio.ByteBuffer;

@@ -1,16 +1,17 @@
 package io.barnabas.log.integrity;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.MemoryFile;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.log.LogState;
+import io.barnabas.log.Corruption;
 import io.barnabas.log.segment.IndexCheck;
 import io.barnabas.log.segment.Segment;
+import io.barnabas.log.state.LogState;
 import io.barnabas.log.write.WriteQueue;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -43,12 +44,12 @@ public final class LogScrub {
     this.nextOffset = segment.baseOffset();
   }
 
-  boolean isDone() {
+  public boolean isDone() {
     return isDone;
   }
 
   /** Verifies about {@code maxBytes}, and completes with the number of bytes read. Never fails. */
-  CompletionStage<Long> step(Lane lane, int maxBytes) {
+  public CompletionStage<Long> step(Lane lane, int maxBytes) {
     // Finish pending writes first: a partly written batch looks like one with a corrupt length.
     return isCutOff && queue != null && state.integrity().isCurrent()
         ? Stages.settled(queue.settle()).thenCompose(_ -> verifyNext(lane, maxBytes))

@@ -1,11 +1,12 @@
 package io.barnabas.log.integrity;
 
 import io.barnabas.environment.Volume;
+import io.barnabas.log.Corruption;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.MalformedFileException;
+import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.StartPoint;
-import io.barnabas.log.directory.MetaProperties;
-import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.folder.MetaProperties;
 import io.barnabas.log.segment.SwapFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.barnabas.log.integrity;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.environment.FileCache;
 import io.barnabas.environment.FileSlice;
@@ -9,8 +9,9 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.LeaderEpochs;
-import io.barnabas.log.LogState;
 import io.barnabas.log.segment.Segment;
+import io.barnabas.log.state.LogIntegrity;
+import io.barnabas.log.state.LogState;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;

@@ -4,7 +4,7 @@ import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.Disk;
 import io.barnabas.environment.DiskScheduler;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.DataLoss;
 import java.io.IOException;
 import java.nio.ByteBuffer;

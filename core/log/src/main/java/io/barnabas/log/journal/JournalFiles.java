@@ -4,7 +4,7 @@ import static io.barnabas.log.journal.JournalFile.check;
 
 import io.barnabas.environment.ReserveFile;
 import io.barnabas.environment.Volume;
-import io.barnabas.log.directory.DataLossMarker;
+import io.barnabas.log.folder.DataLossMarker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.DataLoss;
-import io.barnabas.log.directory.DataLossMarker;
+import io.barnabas.log.folder.DataLossMarker;
 import io.barnabas.log.segment.FileCopy;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.barnabas.log.producer;
 
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.LogException;
+import io.barnabas.log.Verification;
 import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.TransactionMarker;

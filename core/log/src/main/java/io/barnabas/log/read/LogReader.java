@@ -1,25 +1,25 @@
 package io.barnabas.log.read;
 
-import static io.barnabas.environment.task.Stages.outcome;
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.outcome;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Outbound;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.VolumeFile;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogException;
-import io.barnabas.log.LogState;
-import io.barnabas.log.integrity.LogIntegrity;
 import io.barnabas.log.integrity.ReadCheck;
 import io.barnabas.log.integrity.SegmentCheck;
 import io.barnabas.log.segment.RecentBatches;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentTail;
 import io.barnabas.log.segment.Segments;
+import io.barnabas.log.state.LogIntegrity;
+import io.barnabas.log.state.LogState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;

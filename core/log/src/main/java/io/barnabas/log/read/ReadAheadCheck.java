@@ -2,11 +2,11 @@ package io.barnabas.log.read;
 
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.VolumeFile;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.log.LogState;
 import io.barnabas.log.integrity.ReadCheck;
 import io.barnabas.log.segment.Segment;
+import io.barnabas.log.state.LogState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;

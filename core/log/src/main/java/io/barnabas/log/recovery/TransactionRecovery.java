@@ -2,9 +2,9 @@ package io.barnabas.log.recovery;
 
 import io.barnabas.environment.Volume;
 import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.segment.LogFolder;
 import io.barnabas.log.segment.Segment;
-import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.log.segment.TransactionIndex;
 import java.io.IOException;
 import java.util.HashMap;

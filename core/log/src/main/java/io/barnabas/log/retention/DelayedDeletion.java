@@ -1,14 +1,14 @@
 package io.barnabas.log.retention;
 
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.DiskScheduler;
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
-import io.barnabas.log.LogState;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
+import io.barnabas.log.state.LogState;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,14 +1,14 @@
 package io.barnabas.log.retention;
 
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
-import io.barnabas.log.LogState;
+import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.segment.LogFolder;
 import io.barnabas.log.segment.Segment;
-import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.log.segment.SwapFiles;
+import io.barnabas.log.state.LogState;
 import io.barnabas.log.write.Flusher;
 import io.barnabas.log.write.LogAppender;
 import io.barnabas.log.write.WriteQueue;

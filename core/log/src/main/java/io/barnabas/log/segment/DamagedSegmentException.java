@@ -1,6 +1,6 @@
 package io.barnabas.log.segment;
 
-import io.barnabas.log.integrity.Corruption;
+import io.barnabas.log.Corruption;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -5,6 +5,7 @@ import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LeaderEpochs;
+import io.barnabas.log.SegmentPaths;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;

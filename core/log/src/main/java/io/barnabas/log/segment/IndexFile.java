@@ -3,6 +3,7 @@ package io.barnabas.log.segment;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.TimestampedOffset;
 import java.io.Closeable;
 import java.io.IOException;

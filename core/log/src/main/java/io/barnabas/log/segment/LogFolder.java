@@ -1,6 +1,7 @@
 package io.barnabas.log.segment;
 
 import io.barnabas.environment.Volume;
+import io.barnabas.log.SegmentPaths;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.barnabas.log.segment;
 
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.SegmentPaths;
 import java.io.IOException;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;

@@ -4,6 +4,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.LeaderEpochs;
+import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.TimestampedOffset;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.barnabas.log.segment;
 
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.TimestampedOffset;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;

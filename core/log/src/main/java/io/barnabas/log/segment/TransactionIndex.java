@@ -5,6 +5,7 @@ import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.FileChange;
+import io.barnabas.log.SegmentPaths;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;

@@ -1,10 +1,10 @@
 package io.barnabas.log.write;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.environment.DiskUse;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.VolumeFile;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogException;
 import io.barnabas.log.journal.SegmentRounds;

@@ -1,6 +1,6 @@
 package io.barnabas.log.write;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Objects;

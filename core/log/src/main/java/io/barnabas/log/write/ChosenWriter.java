@@ -1,6 +1,6 @@
 package io.barnabas.log.write;
 
-import io.barnabas.log.LogState;
+import io.barnabas.log.state.LogState;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 

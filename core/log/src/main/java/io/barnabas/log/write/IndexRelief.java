@@ -1,12 +1,12 @@
 package io.barnabas.log.write;
 
 import io.barnabas.environment.Lane;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.FileChange;
-import io.barnabas.log.LogState;
 import io.barnabas.log.segment.IndexTail;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentIndex;
+import io.barnabas.log.state.LogState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

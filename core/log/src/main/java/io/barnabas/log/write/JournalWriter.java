@@ -1,6 +1,6 @@
 package io.barnabas.log.write;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LogException;
 import io.barnabas.log.segment.TailMemory;
 import java.nio.ByteBuffer;

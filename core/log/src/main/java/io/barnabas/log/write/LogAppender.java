@@ -2,8 +2,8 @@ package io.barnabas.log.write;
 
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.ResourceBudget.Share;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Volume.OpenMode;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.AppendResult;
@@ -12,13 +12,13 @@ import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.LogState;
-import io.barnabas.log.PartitionLog;
-import io.barnabas.log.directory.PartitionMetadata;
+import io.barnabas.log.SegmentPaths;
+import io.barnabas.log.Verification;
+import io.barnabas.log.folder.PartitionMetadata;
 import io.barnabas.log.producer.ProducerBatch;
-import io.barnabas.log.producer.Verification;
 import io.barnabas.log.segment.Segment;
-import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.state.AppendSummary;
+import io.barnabas.log.state.LogState;
 import io.barnabas.record.BatchChecker;
 import io.barnabas.record.BatchRule;
 import io.barnabas.record.RecordBatch;
@@ -61,7 +61,7 @@ public final class LogAppender {
     this.onSealed = onSealed;
   }
 
-  /** As {@link PartitionLog#append}, but throws what it refuses. */
+  /** As {@code PartitionLog.append}, but throws what it refuses. */
   public CompletionStage<AppendResult> append(
       ByteBuffer batches, int leaderEpoch, AppendOrigin origin) {
     return switch (origin) {
@@ -80,7 +80,7 @@ public final class LogAppender {
   }
 
   /**
-   * As {@link PartitionLog#appendVerified}, but throws what it refuses.
+   * As {@code PartitionLog.appendVerified}, but throws what it refuses.
    *
    * @param verification null if no coordinator was asked
    */

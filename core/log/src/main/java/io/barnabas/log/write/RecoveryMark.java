@@ -3,12 +3,12 @@ package io.barnabas.log.write;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.FileChange;
-import io.barnabas.log.LogState;
+import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.producer.ProducerSnapshot;
 import io.barnabas.log.producer.ProducerTable;
 import io.barnabas.log.segment.IndexTail;
 import io.barnabas.log.segment.Segment;
-import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.state.LogState;
 import java.util.function.Supplier;
 
 /**

@@ -1,15 +1,15 @@
 package io.barnabas.log.write;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.environment.DiskScheduler;
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogException;
-import io.barnabas.log.LogState;
+import io.barnabas.log.state.LogState;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -4,7 +4,7 @@ import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
-import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.SegmentPaths;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

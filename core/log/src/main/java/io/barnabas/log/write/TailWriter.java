@@ -1,10 +1,10 @@
 package io.barnabas.log.write;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentTail;
 import io.barnabas.log.segment.TailMemory;

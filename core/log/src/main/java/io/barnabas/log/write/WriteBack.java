@@ -1,12 +1,12 @@
 package io.barnabas.log.write;
 
 import io.barnabas.environment.DiskUse;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
-import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.SegmentPaths;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;

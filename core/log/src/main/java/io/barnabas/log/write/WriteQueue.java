@@ -1,7 +1,7 @@
 package io.barnabas.log.write;
 
 import io.barnabas.environment.Lane;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogException;
 import io.barnabas.log.segment.Segment;

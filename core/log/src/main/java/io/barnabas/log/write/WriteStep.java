@@ -1,6 +1,6 @@
 package io.barnabas.log.write;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.segment.Segment;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.barnabas.log.compaction;
 
 import io.barnabas.log.LogFixture;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.record.Record;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;

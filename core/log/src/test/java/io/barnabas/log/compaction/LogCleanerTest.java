@@ -2,15 +2,16 @@ package io.barnabas.log.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.task.Defects;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogFixture;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
+import io.barnabas.log.partition.CleanerSchedule;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.read.ReadResult;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.record.CompressionType;

@@ -8,6 +8,8 @@ import io.barnabas.log.LogException;
 import io.barnabas.log.LogFixture;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.folder.MetaProperties;
+import io.barnabas.log.folder.PartitionFolder;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.FileCache;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.segment.OffsetIndex;
-import io.barnabas.log.segment.SegmentPaths;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;

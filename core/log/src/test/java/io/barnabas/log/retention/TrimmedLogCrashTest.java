@@ -3,12 +3,12 @@ package io.barnabas.log.retention;
 import static io.barnabas.log.LogFixture.produced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.task.Stages;
-import io.barnabas.log.LocalTier;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LogFixture;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.StartPoint;
-import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.partition.LocalTier;
+import io.barnabas.log.partition.PartitionLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package io.barnabas.log.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.SegmentPaths;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;

@@ -3,6 +3,7 @@ package io.barnabas.log.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.FileSlice;
+import io.barnabas.log.SegmentPaths;
 import io.barnabas.simulated.SimulatedWorld;
 import java.io.IOException;
 import java.nio.ByteBuffer;

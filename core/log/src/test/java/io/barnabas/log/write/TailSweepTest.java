@@ -3,9 +3,9 @@ package io.barnabas.log.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.LogFixture;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.journal.JournalTerms;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.segment.TailMemory;
 import java.util.ArrayList;
 import java.util.List;

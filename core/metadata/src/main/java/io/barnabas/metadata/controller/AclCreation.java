@@ -12,6 +12,7 @@ import io.barnabas.config.acl.ResourcePattern;
 import io.barnabas.config.acl.ResourceType;
 import io.barnabas.config.acl.UserGroups;
 import io.barnabas.environment.Randomness;
+import io.barnabas.metadata.ControllerResult;
 import io.barnabas.metadata.controller.node.FeatureSupport;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;

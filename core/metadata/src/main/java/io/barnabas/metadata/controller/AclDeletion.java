@@ -2,6 +2,7 @@ package io.barnabas.metadata.controller;
 
 import io.barnabas.config.acl.Acl;
 import io.barnabas.config.acl.AclFilter;
+import io.barnabas.metadata.ControllerResult;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;

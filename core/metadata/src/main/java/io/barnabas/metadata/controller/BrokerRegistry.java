@@ -1,6 +1,7 @@
 package io.barnabas.metadata.controller;
 
 import io.barnabas.config.acl.UserGroups;
+import io.barnabas.metadata.ControllerResult;
 import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.controller.node.FeatureSupport;
 import io.barnabas.metadata.controller.node.ReplicaDirectories;

@@ -1,12 +1,14 @@
 package io.barnabas.metadata.controller;
 
-import static io.barnabas.environment.task.Stages.outcome;
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.outcome;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.config.BrokerConfig;
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
+import io.barnabas.metadata.ControllerResult;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.controller.node.QuorumFeatures;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
@@ -20,7 +22,6 @@ import io.barnabas.metadata.mirror.TopicTransitions;
 import io.barnabas.metadata.policy.ChangePolicy;
 import io.barnabas.metadata.policy.PolicyReview;
 import io.barnabas.metadata.store.MetadataStore;
-import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;

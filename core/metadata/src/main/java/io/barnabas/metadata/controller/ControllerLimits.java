@@ -3,6 +3,7 @@ package io.barnabas.metadata.controller;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.EffectiveConfig;
 import io.barnabas.metadata.image.TextSizes.Kind;
 import java.util.Map;
 

@@ -5,6 +5,7 @@ import static io.barnabas.protocol.RefusedException.invalidRequest;
 import io.barnabas.config.quota.QuotaEntity;
 import io.barnabas.config.quota.QuotaKey;
 import io.barnabas.config.quota.Quotas;
+import io.barnabas.metadata.ControllerResult;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TextSizes;
 import io.barnabas.protocol.Message;

@@ -2,6 +2,7 @@ package io.barnabas.metadata.controller;
 
 import static io.barnabas.metadata.image.ClusterState.SCHEMA_DELETIONS;
 
+import io.barnabas.metadata.ControllerResult;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.DeletedMirrors;

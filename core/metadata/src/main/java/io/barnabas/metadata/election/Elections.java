@@ -2,9 +2,9 @@ package io.barnabas.metadata.election;
 
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.TopicConfig;
-import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.EffectiveConfig;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.ReplicaSet;

@@ -6,7 +6,7 @@ import static io.barnabas.metadata.image.StateFormat.TEXT;
 
 import io.barnabas.config.BalancerConfig;
 import io.barnabas.config.ConfigTable;
-import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.protocol.mirror.LinkSettings;
 import java.util.List;
 import java.util.Map;

@@ -1,21 +1,21 @@
 package io.barnabas.metadata.session;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.config.BalancerConfig;
 import io.barnabas.config.BrokerConfig;
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
-import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.EffectiveConfig;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;

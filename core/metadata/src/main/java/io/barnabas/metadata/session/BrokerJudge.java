@@ -4,7 +4,7 @@ import static io.barnabas.metadata.session.FailureDetection.FAST_SESSION_MS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.barnabas.environment.Clock;
-import io.barnabas.environment.task.EarlyVerdict;
+import io.barnabas.environment.EarlyVerdict;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;

@@ -1,6 +1,6 @@
 package io.barnabas.metadata.session;
 
-import io.barnabas.environment.task.EarlyVerdict;
+import io.barnabas.environment.EarlyVerdict;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.HashSet;
 import java.util.Set;

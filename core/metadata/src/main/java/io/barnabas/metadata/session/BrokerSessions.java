@@ -1,10 +1,10 @@
 package io.barnabas.metadata.session;
 
+import io.barnabas.environment.Defects;
+import io.barnabas.environment.EarlyVerdict;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.EarlyVerdict;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Tasks;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.BrokerRegistration;

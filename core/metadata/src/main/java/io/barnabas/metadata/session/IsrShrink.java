@@ -1,7 +1,7 @@
 package io.barnabas.metadata.session;
 
-import io.barnabas.environment.task.EarlyVerdict;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.EarlyVerdict;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.controller.Demotion;
 import io.barnabas.metadata.election.Elections;

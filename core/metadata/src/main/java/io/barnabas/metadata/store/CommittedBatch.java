@@ -1,5 +1,6 @@
 package io.barnabas.metadata.store;
 
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.Message;
 import io.barnabas.record.InvalidBatchException;

@@ -1,12 +1,13 @@
 package io.barnabas.metadata.store;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.ReserveFile;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Volume;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.store.FileNames.SnapshotId;
 import io.barnabas.protocol.Message;

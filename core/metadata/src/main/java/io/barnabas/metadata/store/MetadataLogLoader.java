@@ -1,6 +1,7 @@
 package io.barnabas.metadata.store;
 
 import io.barnabas.environment.Volume;
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.store.FileNames.SnapshotId;
 import io.barnabas.protocol.Message;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package io.barnabas.metadata.store;
 
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.MessageWriter;
 import io.barnabas.protocol.metadata.BrokerRegistrationChangeRecord;
 import io.barnabas.protocol.metadata.MetadataRecords;
 import io.barnabas.protocol.metadata.RegisterBrokerRecord;
-import io.barnabas.protocol.primitive.MessageWriter;
 import io.barnabas.protocol.primitive.Varint;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

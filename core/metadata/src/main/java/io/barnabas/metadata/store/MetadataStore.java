@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 public interface MetadataStore {
   /**
    * Loads what was committed, gives it to the listener, and takes part from then on. The stage
-   * fails with {@link MetadataStoreException} where the log is damaged or can't be read. To be
+   * fails with {@code MetadataStoreException} where the log is damaged or can't be read. To be
    * called once.
    */
   CompletionStage<Void> open(Listener listener);
@@ -28,7 +28,7 @@ public interface MetadataStore {
    *
    * @param epoch the leader epoch this node was given
    * @param records at least one; not to be changed any more
-   * @return fails with {@link NotLeaderException} where another leader was chosen, and with {@link
+   * @return fails with {@link NotLeaderException} where another leader was chosen, and with {@code
    *     MetadataStoreException} where the log can't be written; then nobody can tell whether the
    *     records survive a restart, and every later append fails too
    */

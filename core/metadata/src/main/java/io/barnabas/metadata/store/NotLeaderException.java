@@ -1,5 +1,7 @@
 package io.barnabas.metadata.store;
 
+import io.barnabas.metadata.MetadataStoreException;
+
 /** An append of a leader that is no more; nothing was appended. */
 public final class NotLeaderException extends MetadataStoreException {
   public NotLeaderException(int epoch, int currentEpoch) {

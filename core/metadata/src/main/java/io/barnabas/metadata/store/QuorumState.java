@@ -1,5 +1,6 @@
 package io.barnabas.metadata.store;
 
+import io.barnabas.metadata.MetadataStoreException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;

@@ -2,9 +2,9 @@ package io.barnabas.metadata.store;
 
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.MessageWriter;
 import io.barnabas.protocol.message.SnapshotFooterRecord;
 import io.barnabas.protocol.message.SnapshotHeaderRecord;
-import io.barnabas.protocol.primitive.MessageWriter;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.record.RecordCursor;

@@ -2,7 +2,7 @@ package io.barnabas.metadata.token;
 
 import io.barnabas.config.token.DelegationToken;
 import io.barnabas.config.token.TokenTerms;
-import io.barnabas.metadata.controller.ControllerResult;
+import io.barnabas.metadata.ControllerResult;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.Principal;

@@ -2,6 +2,7 @@ package io.barnabas.metadata.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.ConfigRecord;

@@ -3,7 +3,7 @@ package io.barnabas.metadata.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.config.token.TokenTerms;
-import io.barnabas.metadata.controller.ControllerResult;
+import io.barnabas.metadata.ControllerResult;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.property.Draw;

@@ -1,12 +1,12 @@
 package io.barnabas.protocol.channel;
 
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.DeadlineTimer;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.environment.Transport;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;

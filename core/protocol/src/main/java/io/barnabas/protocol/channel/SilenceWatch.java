@@ -4,9 +4,9 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.barnabas.environment.DeadlineTimer;
+import io.barnabas.environment.EarlyVerdict;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.EarlyVerdict;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
 import java.util.function.Consumer;

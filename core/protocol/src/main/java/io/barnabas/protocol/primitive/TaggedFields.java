@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * Writes and finds the tagged fields that Barnabas adds to Kafka's messages. A tag occurs at most
- * once in a struct: {@link MessageReader} rejects a repeated tag.
+ * once in a struct: {@code MessageReader} rejects a repeated tag.
  */
 public final class TaggedFields {
   private TaggedFields() {}

@@ -1,7 +1,4 @@
-/**
- * The wire's smallest parts: variable-length integers, and the readers and writers of the generated
- * messages.
- */
+/** The wire's smallest parts: variable-length integers, UUIDs and tagged fields. */
 @NullMarked
 package io.barnabas.protocol.primitive;
 

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Transport.FrameHandler;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
-import io.barnabas.protocol.RequestFrame;
-import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.protocol.frame.RequestFrame;
+import io.barnabas.protocol.frame.ResponseFrame;
 import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.ApiVersionsResponse.ApiVersion;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.MessageWriter;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
@@ -15,7 +16,6 @@ import io.barnabas.protocol.mirror.MirrorCommand.Delete;
 import io.barnabas.protocol.mirror.MirrorCommand.Pin;
 import io.barnabas.protocol.mirror.MirrorCommand.Seen;
 import io.barnabas.protocol.mirror.MirrorCommand.TopicCut;
-import io.barnabas.protocol.primitive.MessageWriter;
 import io.barnabas.protocol.primitive.Uuid;
 import java.nio.ByteBuffer;
 import java.util.Collections;

@@ -2,7 +2,7 @@ package io.barnabas.protocol.oracle;
 
 import io.barnabas.environment.Outbound;
 import io.barnabas.protocol.Message;
-import io.barnabas.protocol.primitive.MessageWriter;
+import io.barnabas.protocol.MessageWriter;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.ByteBuffer;
 import java.util.Map;

@@ -1,13 +1,14 @@
 package io.barnabas.remotelog.backup;
 
 import io.barnabas.environment.ObjectStoreException;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
-import io.barnabas.remotelog.Attempt;
-import io.barnabas.remotelog.Frame;
+import io.barnabas.remotelog.catalog.Attempt;
+import io.barnabas.remotelog.catalog.Frame;
+import io.barnabas.remotelog.catalog.SavedLog;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

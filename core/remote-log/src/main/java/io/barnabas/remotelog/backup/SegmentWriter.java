@@ -1,19 +1,19 @@
 package io.barnabas.remotelog.backup;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.LeaderEpochs;
+import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.producer.ProducerSnapshot;
 import io.barnabas.log.producer.ProducerStates;
-import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
-import io.barnabas.remotelog.Catalog;
-import io.barnabas.remotelog.Extent;
-import io.barnabas.remotelog.Frame;
-import io.barnabas.remotelog.Manifest;
-import io.barnabas.remotelog.RemotePartition;
+import io.barnabas.remotelog.catalog.Catalog;
+import io.barnabas.remotelog.catalog.Extent;
+import io.barnabas.remotelog.catalog.Frame;
+import io.barnabas.remotelog.catalog.Manifest;
+import io.barnabas.remotelog.catalog.RemotePartition;
 import io.barnabas.replication.FetchedBatches;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

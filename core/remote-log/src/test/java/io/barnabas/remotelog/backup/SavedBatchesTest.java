@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.ObjectStoreException.Reason;
 import io.barnabas.log.AbortedTransaction;
-import io.barnabas.remotelog.Attempt;
-import io.barnabas.remotelog.Catalog;
-import io.barnabas.remotelog.Extent;
-import io.barnabas.remotelog.Manifest;
+import io.barnabas.remotelog.catalog.Attempt;
+import io.barnabas.remotelog.catalog.Catalog;
+import io.barnabas.remotelog.catalog.Extent;
+import io.barnabas.remotelog.catalog.Manifest;
+import io.barnabas.remotelog.catalog.Packs;
+import io.barnabas.remotelog.catalog.SavedLog;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import io.barnabas.log.AbortedTransaction;
 import io.barnabas.property.Draw;
 import io.barnabas.property.Property;
 import io.barnabas.record.RecordBatch;
-import io.barnabas.remotelog.Extent;
+import io.barnabas.remotelog.catalog.Extent;
 import io.barnabas.replication.FetchedBatches;
 import java.util.ArrayList;
 import java.util.List;

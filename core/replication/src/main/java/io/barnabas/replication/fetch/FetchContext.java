@@ -2,6 +2,7 @@ package io.barnabas.replication.fetch;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.replication.FetchKey;
 import io.barnabas.replication.Subscription;
 import java.util.Collection;
 import java.util.List;

@@ -2,6 +2,8 @@ package io.barnabas.replication.fetch;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.replication.FetchKey;
+import io.barnabas.replication.FetchPartition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

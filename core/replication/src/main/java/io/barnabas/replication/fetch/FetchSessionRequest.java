@@ -1,5 +1,7 @@
 package io.barnabas.replication.fetch;
 
+import io.barnabas.replication.FetchKey;
+import io.barnabas.replication.FetchPartition;
 import java.util.List;
 
 /**

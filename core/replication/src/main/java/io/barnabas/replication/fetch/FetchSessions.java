@@ -4,6 +4,7 @@ import io.barnabas.environment.Clock;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.replication.FetchPartition;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package io.barnabas.replication.fetch;
 
+import io.barnabas.replication.FetchPartition;
 import java.util.Comparator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package io.barnabas.replication.follow;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.channel.ClientFetchSession;
 import io.barnabas.protocol.channel.LentAnswer;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
-import io.barnabas.replication.fetch.FetchKey;
+import io.barnabas.replication.FetchKey;
 import io.barnabas.replication.follow.ShardFollowers.Changes;
 import io.barnabas.replication.follow.ShardFollowers.Delivery;
 import io.barnabas.replication.follow.ShardFollowers.Fetched;

@@ -2,7 +2,7 @@ package io.barnabas.replication.follow;
 
 import io.barnabas.environment.DeadlineTimer;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.replication.follow.ShardFollowers.Changes;
 import java.util.ArrayList;
 import java.util.HashSet;

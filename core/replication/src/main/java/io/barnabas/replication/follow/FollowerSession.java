@@ -2,9 +2,9 @@ package io.barnabas.replication.follow;
 
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.replication.CopyLimit;
+import io.barnabas.replication.FetchKey;
+import io.barnabas.replication.FetchPartition;
 import io.barnabas.replication.PartitionFollower;
-import io.barnabas.replication.fetch.FetchKey;
-import io.barnabas.replication.fetch.FetchPartition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -2,9 +2,9 @@ package io.barnabas.replication.follow;
 
 import io.barnabas.environment.DeadlineTimer;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
+import io.barnabas.replication.FetchKey;
 import io.barnabas.replication.PartitionFollower;
-import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.follow.ShardFollowers.Delivery;
 import java.nio.file.Path;
 import java.util.ArrayList;

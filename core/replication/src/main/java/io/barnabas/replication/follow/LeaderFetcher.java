@@ -2,12 +2,12 @@ package io.barnabas.replication.follow;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.environment.Transport;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.channel.ClientFetchSession;
 import io.barnabas.protocol.channel.LentAnswer;

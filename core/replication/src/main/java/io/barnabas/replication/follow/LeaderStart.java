@@ -1,14 +1,14 @@
 package io.barnabas.replication.follow;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ListOffsetsRequest;
 import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
+import io.barnabas.replication.LogBound;
 import io.barnabas.replication.PartitionFollower;
-import io.barnabas.replication.fetch.LogBound;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;

@@ -1,9 +1,9 @@
 package io.barnabas.replication.follow;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.environment.Transport;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.channel.Fetches;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.FetchRequest;
@@ -11,9 +11,9 @@ import io.barnabas.protocol.message.FetchRequest.ReplicaState;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.replication.Brokers;
+import io.barnabas.replication.FetchPartition;
 import io.barnabas.replication.Permits;
 import io.barnabas.replication.Reader;
-import io.barnabas.replication.fetch.FetchPartition;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;

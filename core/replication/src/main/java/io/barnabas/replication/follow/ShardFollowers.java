@@ -1,13 +1,13 @@
 package io.barnabas.replication.follow;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.protocol.message.ListOffsetsRequest;
 import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.replication.FetchKey;
 import io.barnabas.replication.PartitionFollower;
-import io.barnabas.replication.fetch.FetchKey;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

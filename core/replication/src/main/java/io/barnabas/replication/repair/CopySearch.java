@@ -1,24 +1,24 @@
 package io.barnabas.replication.repair;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Lane;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
+import io.barnabas.log.Corruption;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.SegmentPatch;
 import io.barnabas.log.integrity.SegmentPatch.Place;
 import io.barnabas.log.integrity.SegmentPatch.Range;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.replication.Assignment;
+import io.barnabas.replication.FetchKey;
+import io.barnabas.replication.FetchPartition;
 import io.barnabas.replication.Reader;
 import io.barnabas.replication.ReplicaWorld;
-import io.barnabas.replication.fetch.FetchKey;
-import io.barnabas.replication.fetch.FetchPartition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

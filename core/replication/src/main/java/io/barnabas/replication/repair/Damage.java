@@ -1,7 +1,7 @@
 package io.barnabas.replication.repair;
 
+import io.barnabas.log.Corruption;
 import io.barnabas.log.LeaderEpochs;
-import io.barnabas.log.integrity.Corruption;
 import io.barnabas.replication.repair.Verdict.Finding;
 import org.jspecify.annotations.Nullable;
 

@@ -1,16 +1,16 @@
 package io.barnabas.replication.repair;
 
+import io.barnabas.log.Corruption;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.PartitionLog;
-import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.Quarantine;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.replication.Assignment;
 import io.barnabas.replication.Eligibility;
+import io.barnabas.replication.FetchPartition;
 import io.barnabas.replication.Reader;
 import io.barnabas.replication.ReplicaWorld;
-import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.repair.Verdict.Finding;
 import io.barnabas.replication.repair.Verdict.Peers;
 import java.util.HashSet;

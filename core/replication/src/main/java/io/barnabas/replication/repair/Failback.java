@@ -2,13 +2,13 @@ package io.barnabas.replication.repair;
 
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.Lane;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
+import io.barnabas.log.Corruption;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
-import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.TailTruncation;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.replication.Assignment;
 import io.barnabas.replication.MirrorPartitionMetadata;

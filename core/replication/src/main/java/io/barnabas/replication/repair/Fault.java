@@ -1,8 +1,8 @@
 package io.barnabas.replication.repair;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
+import io.barnabas.log.Corruption;
 import io.barnabas.log.DataLoss;
-import io.barnabas.log.integrity.Corruption;
 import java.util.Objects;
 
 /** The reason why a replica is unhealthy. Code branches on the type; the text is for operators. */

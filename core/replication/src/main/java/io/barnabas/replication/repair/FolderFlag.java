@@ -1,6 +1,6 @@
 package io.barnabas.replication.repair;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;

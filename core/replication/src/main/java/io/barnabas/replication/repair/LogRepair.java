@@ -2,11 +2,11 @@ package io.barnabas.replication.repair;
 
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
+import io.barnabas.log.Corruption;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.StartPoint;
-import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.log.integrity.Quarantine;
 import io.barnabas.log.integrity.SegmentPatch;

@@ -1,10 +1,10 @@
 package io.barnabas.replication.repair;
 
+import io.barnabas.log.Corruption;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogException;
-import io.barnabas.log.PartitionLog;
-import io.barnabas.log.integrity.Corruption;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.replication.RemoteLogs;
 import io.barnabas.replication.Replica;

@@ -1,24 +1,24 @@
 package io.barnabas.replication.repair;
 
-import static io.barnabas.environment.task.Stages.outcome;
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.outcome;
+import static io.barnabas.environment.Stages.recovery;
 import static io.barnabas.replication.repair.RequestGate.goodbye;
 import static io.barnabas.replication.repair.RequestGate.storageError;
 
+import io.barnabas.environment.Backoff;
+import io.barnabas.environment.Defects;
 import io.barnabas.environment.DiskWork;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
+import io.barnabas.log.Corruption;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
-import io.barnabas.log.directory.FolderOwner;
-import io.barnabas.log.integrity.Corruption;
+import io.barnabas.log.folder.FolderOwner;
 import io.barnabas.log.integrity.EpochCheckpoint;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.Replica;

@@ -1,18 +1,18 @@
 package io.barnabas.replication.repair;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
+import io.barnabas.environment.Backoff;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.replication.FetchedBatches;

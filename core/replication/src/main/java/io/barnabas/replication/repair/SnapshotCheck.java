@@ -1,7 +1,7 @@
 package io.barnabas.replication.repair;
 
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
 import io.barnabas.replication.RemoteLogs;
 import io.barnabas.replication.ReplicaWorld;
 import java.util.Objects;

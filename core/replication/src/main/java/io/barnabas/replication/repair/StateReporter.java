@@ -2,7 +2,7 @@ package io.barnabas.replication.repair;
 
 import static io.barnabas.replication.repair.RequestGate.storageError;
 
-import io.barnabas.environment.task.Task;
+import io.barnabas.environment.Task;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.repair.ReplicaLifecycle.Host;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.barnabas.replication.repair;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
+import io.barnabas.log.Corruption;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.integrity.Corruption;
 import io.barnabas.replication.Assignment;
+import io.barnabas.replication.FetchPartition;
 import io.barnabas.replication.InSyncChanges;
 import io.barnabas.replication.Reader;
 import io.barnabas.replication.ReplicaWorld;
-import io.barnabas.replication.fetch.FetchPartition;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -7,6 +7,8 @@ import io.barnabas.environment.Randomness;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.replication.FetchKey;
+import io.barnabas.replication.FetchPartition;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.barnabas.security.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.text.UserText;
 import io.barnabas.security.proxy.ForwardProxy;
 import io.barnabas.security.proxy.Proxies;

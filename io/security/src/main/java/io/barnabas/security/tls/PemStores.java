@@ -1,6 +1,6 @@
 package io.barnabas.security.tls;
 
-import io.barnabas.protocol.primitive.MessageWriter;
+import io.barnabas.protocol.MessageWriter;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;

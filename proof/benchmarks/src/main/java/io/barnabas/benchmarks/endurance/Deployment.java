@@ -4,7 +4,7 @@ import io.barnabas.benchmarks.scale.Node;
 import io.barnabas.benchmarks.server.Certificates;
 import io.barnabas.client.Barnabas;
 import io.barnabas.client.ClientProperties;
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.barnabas.benchmarks.load;
 
 import io.barnabas.benchmarks.wire.ShareCalls;
 import io.barnabas.protocol.ApiKey;
-import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.protocol.frame.ResponseFrame;
 import io.barnabas.protocol.message.ShareFetchRequest;
 import io.barnabas.protocol.message.ShareFetchRequest.AcknowledgementBatch;
 import io.barnabas.protocol.message.ShareFetchRequest.FetchPartition;

@@ -1,7 +1,9 @@
 package io.barnabas.benchmarks.wire;
 
 import io.barnabas.protocol.ApiKey;
-import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.protocol.MessageReader;
+import io.barnabas.protocol.MessageWriter;
+import io.barnabas.protocol.frame.ResponseFrame;
 import io.barnabas.protocol.message.ConsumerProtocolAssignment;
 import io.barnabas.protocol.message.ConsumerProtocolAssignment.TopicPartition;
 import io.barnabas.protocol.message.ConsumerProtocolSubscription;
@@ -15,8 +17,6 @@ import io.barnabas.protocol.message.LeaveGroupRequest.MemberIdentity;
 import io.barnabas.protocol.message.SyncGroupRequest;
 import io.barnabas.protocol.message.SyncGroupRequest.SyncGroupRequestAssignment;
 import io.barnabas.protocol.message.SyncGroupResponse;
-import io.barnabas.protocol.primitive.MessageReader;
-import io.barnabas.protocol.primitive.MessageWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.barnabas.benchmarks.wire;
 
 import io.barnabas.protocol.ApiKey;
-import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.protocol.frame.ResponseFrame;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest.TopicPartitions;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;

@@ -1,6 +1,6 @@
 package io.barnabas.benchmarks.wire;
 
-import io.barnabas.protocol.primitive.MessageReader;
+import io.barnabas.protocol.MessageReader;
 import java.nio.ByteBuffer;
 
 /** Reads from the head of a Fetch answer (version 17) for one partition how much came. */

@@ -2,7 +2,7 @@ package io.barnabas.benchmarks.wire;
 
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
-import io.barnabas.protocol.RequestFrame;
+import io.barnabas.protocol.frame.RequestFrame;
 import java.nio.ByteBuffer;
 
 /** Whole frames of requests that are too few, or too different, to be patched in place. */

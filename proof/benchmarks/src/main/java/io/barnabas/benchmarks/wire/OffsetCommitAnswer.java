@@ -1,6 +1,6 @@
 package io.barnabas.benchmarks.wire;
 
-import io.barnabas.protocol.primitive.MessageReader;
+import io.barnabas.protocol.MessageReader;
 import java.nio.ByteBuffer;
 
 /** Checks an OffsetCommit answer (version 9) about one topic for errors. */

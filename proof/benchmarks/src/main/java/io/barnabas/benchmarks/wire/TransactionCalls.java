@@ -3,7 +3,7 @@ package io.barnabas.benchmarks.wire;
 import io.barnabas.benchmarks.wire.AdminConnection.Producer;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.protocol.frame.ResponseFrame;
 import io.barnabas.protocol.message.EndTxnRequest;
 import io.barnabas.protocol.message.EndTxnResponse;
 import io.barnabas.protocol.message.ProduceResponse;

@@ -5,7 +5,7 @@ import io.barnabas.conformance.wire.Requests;
 import io.barnabas.conformance.wire.Wire;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
-import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.protocol.frame.ResponseFrame;
 import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
 import java.io.EOFException;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import io.barnabas.conformance.group.Eventually;
 import io.barnabas.conformance.wire.Requests;
 import io.barnabas.conformance.wire.Wire;
 import io.barnabas.protocol.ApiKey;
-import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.protocol.frame.ResponseFrame;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.record.CompressionType;

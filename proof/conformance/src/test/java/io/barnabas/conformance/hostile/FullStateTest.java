@@ -11,7 +11,7 @@ import io.barnabas.conformance.wire.Wire;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
-import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.protocol.frame.ResponseFrame;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
 import io.barnabas.protocol.message.InitProducerIdRequest;
 import io.barnabas.protocol.message.InitProducerIdResponse;

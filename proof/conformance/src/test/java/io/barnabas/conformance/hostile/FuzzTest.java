@@ -6,7 +6,7 @@ import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.wire.Requests;
 import io.barnabas.conformance.wire.Wire;
 import io.barnabas.protocol.ApiKey;
-import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.protocol.frame.ResponseFrame;
 import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.ApiVersionsResponse.ApiVersion;
 import java.io.EOFException;

@@ -2,8 +2,8 @@ package io.barnabas.conformance.mirror;
 
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
-import io.barnabas.protocol.RequestFrame;
-import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.protocol.frame.RequestFrame;
+import io.barnabas.protocol.frame.ResponseFrame;
 import io.barnabas.protocol.message.SaslAuthenticateRequest;
 import io.barnabas.protocol.message.SaslAuthenticateResponse;
 import io.barnabas.protocol.message.SaslHandshakeRequest;

@@ -1,10 +1,10 @@
 package io.barnabas.conformance.release;
 
-import static io.barnabas.environment.task.Stages.outcome;
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.outcome;
+import static io.barnabas.environment.Stages.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
@@ -56,7 +56,7 @@ class HiddenFailuresTest {
       try (Stream<Path> files = Files.walk(ROOT.resolve(layer))) {
         files
             .filter(it -> it.toString().matches(".*/target/classes/.*\\.class"))
-            .filter(it -> !it.getParent().endsWith("environment/task"))
+            .filter(it -> !it.toString().matches(".*/environment/(Stages|Tasks?)[$.].*"))
             .forEach(classes::add);
       }
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.conformance.release.KeptCluster.Mode;
-import io.barnabas.log.LocalTier;
+import io.barnabas.log.partition.LocalTier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.environment.real.NioVolume;
-import io.barnabas.remotelog.RemoteCheckpoint;
+import io.barnabas.remotelog.catalog.RemoteCheckpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

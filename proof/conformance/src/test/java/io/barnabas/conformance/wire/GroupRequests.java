@@ -2,7 +2,7 @@ package io.barnabas.conformance.wire;
 
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.protocol.frame.ResponseFrame;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
 import io.barnabas.protocol.message.FindCoordinatorRequest;

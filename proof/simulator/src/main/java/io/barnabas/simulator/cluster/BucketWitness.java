@@ -2,9 +2,9 @@ package io.barnabas.simulator.cluster;
 
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.record.RecordBatch;
-import io.barnabas.remotelog.Catalog;
-import io.barnabas.remotelog.RemoteCheckpoint;
-import io.barnabas.remotelog.RemotePartition;
+import io.barnabas.remotelog.catalog.Catalog;
+import io.barnabas.remotelog.catalog.RemoteCheckpoint;
+import io.barnabas.remotelog.catalog.RemotePartition;
 import io.barnabas.simulated.SimulatedObjectStore;
 import io.barnabas.simulator.Violation;
 import java.io.IOException;

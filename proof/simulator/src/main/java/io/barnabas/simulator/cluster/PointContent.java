@@ -6,7 +6,7 @@ import io.barnabas.coordinator.group.GroupRecordTypes;
 import io.barnabas.coordinator.runtime.RecordCodec;
 import io.barnabas.protocol.coordinator.OffsetCommitKey;
 import io.barnabas.protocol.coordinator.OffsetCommitValue;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.remotelog.catalog.SavedLog;
 import io.barnabas.simulated.SimulatedObjectStore;
 import io.barnabas.simulator.SavedState;
 import io.barnabas.simulator.Violation;

@@ -1,7 +1,7 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.backup.RestorePoint;
-import io.barnabas.remotelog.backup.Packs;
+import io.barnabas.remotelog.catalog.Packs;
 import io.barnabas.simulated.SimulatedObjectStore;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Violation;

@@ -17,7 +17,7 @@ import io.barnabas.protocol.message.OffsetFetchResponse;
 import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.remotelog.catalog.SavedLog;
 import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulated.SimulatedObjectStore;
 import io.barnabas.simulated.SimulatedProcess;

@@ -2,12 +2,12 @@ package io.barnabas.simulator.cluster;
 
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
-import io.barnabas.remotelog.Catalog;
-import io.barnabas.remotelog.Extent;
-import io.barnabas.remotelog.Manifest;
-import io.barnabas.remotelog.RemotePartition;
-import io.barnabas.remotelog.backup.Packs;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.remotelog.catalog.Catalog;
+import io.barnabas.remotelog.catalog.Extent;
+import io.barnabas.remotelog.catalog.Manifest;
+import io.barnabas.remotelog.catalog.Packs;
+import io.barnabas.remotelog.catalog.RemotePartition;
+import io.barnabas.remotelog.catalog.SavedLog;
 import io.barnabas.simulated.SimulatedObjectStore;
 import io.barnabas.simulator.Violation;
 import java.nio.ByteBuffer;

@@ -3,7 +3,7 @@ package io.barnabas.simulator.cluster;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.remotelog.backup.SavedLog;
+import io.barnabas.remotelog.catalog.SavedLog;
 import io.barnabas.simulator.PartitionHistory;
 import java.util.Objects;
 

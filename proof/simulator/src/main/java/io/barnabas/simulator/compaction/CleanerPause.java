@@ -1,8 +1,8 @@
 package io.barnabas.simulator.compaction;
 
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.compaction.CleanerLimits;
-import io.barnabas.log.compaction.CleanerSchedule;
+import io.barnabas.log.partition.CleanerSchedule;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.simulated.SimulatedShard;
 import io.barnabas.simulator.Watch;
 import java.util.List;

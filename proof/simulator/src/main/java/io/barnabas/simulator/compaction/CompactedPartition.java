@@ -2,10 +2,10 @@ package io.barnabas.simulator.compaction;
 
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.compaction.CleanerLimits;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.simulated.SeededRandomness;
 import java.nio.file.Path;

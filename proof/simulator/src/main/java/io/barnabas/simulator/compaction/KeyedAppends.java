@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.AppendResult;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.simulator.Violation;

@@ -2,7 +2,7 @@ package io.barnabas.simulator.compaction;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.record.Record;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;

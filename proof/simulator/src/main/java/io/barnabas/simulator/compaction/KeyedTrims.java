@@ -1,6 +1,6 @@
 package io.barnabas.simulator.compaction;
 
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.simulator.Violation;
 
 /** Flushing a compacted log, and taking something away from it at either end. */

@@ -1,7 +1,7 @@
 package io.barnabas.simulator.cost;
 
 import io.barnabas.protocol.ApiKey;
-import io.barnabas.protocol.RequestFrame;
+import io.barnabas.protocol.frame.RequestFrame;
 import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.simulated.SimulatedDevice;
 import io.barnabas.simulated.SimulatedVolume;

@@ -1,9 +1,9 @@
 package io.barnabas.simulator.group;
 
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.MessageWriter;
 import io.barnabas.protocol.message.ConsumerProtocolAssignment;
 import io.barnabas.protocol.message.ConsumerProtocolSubscription;
-import io.barnabas.protocol.primitive.MessageWriter;
 import io.barnabas.simulator.WireClient;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.barnabas.simulator.log;
 
 import io.barnabas.log.LogException;
-import io.barnabas.log.LogListener;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.LogListener;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.simulated.SimulatedShard;
 import io.barnabas.simulator.Watch;

@@ -1,6 +1,6 @@
 package io.barnabas.simulator.log;
 
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulated.SimulatedShard;
 import io.barnabas.simulator.ExpectedFailure;

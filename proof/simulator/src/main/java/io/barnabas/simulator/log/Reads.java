@@ -1,7 +1,7 @@
 package io.barnabas.simulator.log;
 
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TimestampedOffset;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.batch.BatchFormat;
 

@@ -1,6 +1,6 @@
 package io.barnabas.simulator.log;
 
-import io.barnabas.log.PartitionLog;
+import io.barnabas.log.partition.PartitionLog;
 import java.util.function.Consumer;
 
 /** Flushing a log, and taking something away from it at either end. */

@@ -1,8 +1,8 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.remotelog.ShardStore;
+import io.barnabas.environment.Stages;
+import io.barnabas.remotelog.catalog.ShardStore;
 import io.barnabas.simulator.Simulation;
 import io.barnabas.simulator.cluster.PlantedFault.Change;
 import java.lang.classfile.CodeBuilder;

@@ -1,9 +1,9 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.ObjectStore;
-import io.barnabas.log.PartitionLog;
-import io.barnabas.remotelog.Catalog;
+import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.remotelog.TieredLog;
+import io.barnabas.remotelog.catalog.Catalog;
 import io.barnabas.replication.WholeLog;
 import io.barnabas.simulator.cluster.PlantedFault.Change;
 import java.lang.classfile.CodeBuilder;
@@ -40,7 +40,7 @@ public final class TieringBugs {
         new Bug(
             "KAFKA-17062: each upload counts twice",
             "without a reason",
-            Change.atReturn(REMOTE + "Extent", "sizeOf", code -> code.dup2().ladd())),
+            Change.atReturn(REMOTE + "catalog.Extent", "sizeOf", code -> code.dup2().ladd())),
         new Bug(
             "KAFKA-20732: uploaded local segments count too",
             "without a reason",
@@ -58,7 +58,10 @@ public final class TieringBugs {
             "KAFKA-16146: a restart forgets the log start",
             "deleted records again|stale start",
             Change.insteadOfCall(
-                REMOTE + "RemoteCheckpoint", "read", "getLong", code -> code.pop().lconst_0())),
+                REMOTE + "catalog.RemoteCheckpoint",
+                "read",
+                "getLong",
+                code -> code.pop().lconst_0())),
         new Bug(
             "KAFKA-15351: an election forgets the log start",
             "deleted records again|stale start",
@@ -73,7 +76,7 @@ public final class TieringBugs {
             "KAFKA-15352: objects go before the log start moves",
             "in the bucket has lost",
             Change.atStart(
-                REMOTE + "RemotePartition",
+                REMOTE + "catalog.RemotePartition",
                 "commit",
                 code ->
                     code.aload(0)

@@ -4,7 +4,7 @@ import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_void;
 import static java.lang.constant.ConstantDescs.MTD_void;
 
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import io.barnabas.simulator.cluster.PlantedFault.Change;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;

@@ -1,6 +1,6 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import io.barnabas.simulator.Simulation;
 import java.util.HashMap;
 import java.util.HashSet;

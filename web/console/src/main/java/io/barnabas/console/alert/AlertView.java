@@ -5,7 +5,7 @@ import io.barnabas.config.acl.ResourceType;
 import io.barnabas.console.alert.Finding.Kind;
 import io.barnabas.console.group.LagTrend;
 import io.barnabas.console.post.Notice;
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Permit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

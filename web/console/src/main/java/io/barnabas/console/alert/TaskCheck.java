@@ -1,8 +1,8 @@
 package io.barnabas.console.alert;
 
 import io.barnabas.console.alert.Finding.Kind;
+import io.barnabas.environment.Supervisor.Trouble;
 import io.barnabas.environment.real.ProcessTasks;
-import io.barnabas.environment.task.Supervisor.Trouble;
 import java.util.List;
 import java.util.stream.Stream;
 

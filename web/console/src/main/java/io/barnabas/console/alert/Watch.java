@@ -20,7 +20,7 @@ import io.barnabas.observability.status.ClusterHealth;
 import io.barnabas.observability.status.ObservedBroker;
 import io.barnabas.observability.status.ObservedCluster;
 import io.barnabas.observability.status.ObservedNode;
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Permit;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.barnabas.console.cluster;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.metadata.ClusterView;

@@ -1,6 +1,6 @@
 package io.barnabas.console.cluster;
 
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.recovery;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

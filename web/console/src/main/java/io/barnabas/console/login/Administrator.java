@@ -2,7 +2,7 @@ package io.barnabas.console.login;
 
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.environment.real.FileRules;
-import io.barnabas.observability.login.Accounts;
+import io.barnabas.observability.status.Accounts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

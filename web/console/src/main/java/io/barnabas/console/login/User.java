@@ -1,8 +1,8 @@
 package io.barnabas.console.login;
 
 import io.barnabas.console.web.Visitor;
-import io.barnabas.observability.login.Accounts;
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Accounts;
+import io.barnabas.observability.status.Permit;
 import java.util.Optional;
 
 /**

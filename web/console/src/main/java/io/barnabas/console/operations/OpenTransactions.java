@@ -9,7 +9,7 @@ import io.barnabas.client.admin.TransactionView;
 import io.barnabas.config.acl.Operation;
 import io.barnabas.config.acl.ResourceType;
 import io.barnabas.console.web.Paging;
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Permit;
 import io.barnabas.protocol.message.ListTransactionsRequest;
 import java.util.Comparator;
 import java.util.List;

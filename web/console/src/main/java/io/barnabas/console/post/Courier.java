@@ -1,7 +1,7 @@
 package io.barnabas.console.post;
 
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Backoff;
+import io.barnabas.environment.Defects;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -6,8 +6,8 @@ import static io.barnabas.config.acl.ResourceType.TOPIC;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.console.web.Paging;
+import io.barnabas.observability.status.Permit;
 import io.barnabas.observability.status.ShareDeliveries;
-import io.barnabas.observability.web.Permit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

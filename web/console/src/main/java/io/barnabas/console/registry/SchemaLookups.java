@@ -1,11 +1,11 @@
 package io.barnabas.console.registry;
 
-import io.barnabas.observability.web.Permit;
-import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.observability.status.Permit;
 import io.barnabas.schema.SchemaCatalog;
 import io.barnabas.schema.decode.DecoderCache;
 import io.barnabas.schema.decode.PayloadDecoder;
 import io.barnabas.schema.decode.SchemaId;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.barnabas.console.registry;
 
 import io.barnabas.observability.status.ConsoleMemory;
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Permit;
 import io.barnabas.schema.SchemaCatalog;
 import io.barnabas.schema.decode.DecoderCache;
 import java.time.Duration;

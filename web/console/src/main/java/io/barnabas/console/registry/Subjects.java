@@ -2,7 +2,7 @@ package io.barnabas.console.registry;
 
 import io.barnabas.config.acl.Operation;
 import io.barnabas.config.acl.ResourceType;
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Permit;
 import io.barnabas.schema.SchemaCatalog;
 import java.util.List;
 

@@ -8,7 +8,7 @@ import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.network.ClientLoop;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.cluster.OffsetGrowth;
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import io.barnabas.observability.status.BrokerTraffic;
 import io.barnabas.observability.status.ClusterFigures;
 import io.barnabas.observability.status.ConsoleMemory;

@@ -12,7 +12,7 @@ import io.barnabas.console.web.Request;
 import io.barnabas.environment.real.FileRules;
 import io.barnabas.environment.text.UserText;
 import io.barnabas.environment.text.UserTextException;
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Permit;
 import io.barnabas.schema.value.AvroDecoder;
 import io.barnabas.schema.value.ProtobufDecoder;
 import io.barnabas.schema.value.ValueDecoder;

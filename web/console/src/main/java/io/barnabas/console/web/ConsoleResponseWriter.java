@@ -1,7 +1,7 @@
 package io.barnabas.console.web;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import io.barnabas.http.EventWriter;
 import io.barnabas.http.Exchange;
 import java.io.ByteArrayOutputStream;

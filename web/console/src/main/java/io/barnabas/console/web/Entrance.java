@@ -1,6 +1,6 @@
 package io.barnabas.console.web;
 
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Permit;
 import org.jspecify.annotations.Nullable;
 
 /** Knows who may see and change the cluster. */

@@ -9,7 +9,7 @@ import io.barnabas.http.HttpServer;
 import io.barnabas.http.RequestHead;
 import io.barnabas.http.Router;
 import io.barnabas.observability.guard.BrowserGuard;
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Permit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.barnabas.console.web;
 
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Permit;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Map;

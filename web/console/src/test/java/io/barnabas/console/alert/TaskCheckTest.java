@@ -3,9 +3,9 @@ package io.barnabas.console.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.console.post.Notice;
+import io.barnabas.environment.Supervisor.Trouble;
 import io.barnabas.environment.real.ProcessTasks;
 import io.barnabas.environment.real.ProcessTasks.Seen;
-import io.barnabas.environment.task.Supervisor.Trouble;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

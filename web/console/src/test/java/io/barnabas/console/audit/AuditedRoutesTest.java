@@ -7,7 +7,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.Visitor;
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Permit;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

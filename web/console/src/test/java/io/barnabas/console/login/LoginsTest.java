@@ -9,7 +9,7 @@ import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.WebServer;
 import io.barnabas.http.Site;
-import io.barnabas.observability.login.Accounts;
+import io.barnabas.observability.status.Accounts;
 import io.barnabas.observability.status.AuditEvent;
 import java.io.IOException;
 import java.io.OutputStream;

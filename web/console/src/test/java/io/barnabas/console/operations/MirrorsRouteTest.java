@@ -10,7 +10,7 @@ import io.barnabas.config.acl.Operation;
 import io.barnabas.console.access.Sight;
 import io.barnabas.console.alert.Alert;
 import io.barnabas.console.web.Json;
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Permit;
 import io.barnabas.protocol.mirror.LinkDescription;
 import io.barnabas.protocol.mirror.LinkReport;
 import io.barnabas.protocol.mirror.MirrorPartition;

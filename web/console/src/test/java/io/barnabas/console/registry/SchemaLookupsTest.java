@@ -2,7 +2,7 @@ package io.barnabas.console.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Permit;
 import io.barnabas.schema.decode.DecoderCache;
 import io.barnabas.schema.decode.SchemaId;
 import java.io.IOException;

@@ -13,7 +13,7 @@ import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.Visitor;
 import io.barnabas.console.web.WebServer;
 import io.barnabas.http.Site;
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Permit;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

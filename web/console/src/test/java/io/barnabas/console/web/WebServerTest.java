@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.http.Site;
 import io.barnabas.network.tls.TlsContext;
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Permit;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

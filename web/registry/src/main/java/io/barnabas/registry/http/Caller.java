@@ -6,7 +6,7 @@ import io.barnabas.config.acl.ResourceType;
 import io.barnabas.config.acl.UserGroups;
 import io.barnabas.observability.http.ListenerAccess;
 import io.barnabas.observability.status.AuditEvent.Kind;
-import io.barnabas.observability.web.Permit;
+import io.barnabas.observability.status.Permit;
 import java.util.function.BooleanSupplier;
 
 /**

@@ -1,10 +1,10 @@
 package io.barnabas.registry.proxy;
 
-import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.SchemaCatalog;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.encode.PayloadEncoder;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.limit.LruCache;
 import java.io.IOException;
 import java.util.concurrent.locks.ReentrantLock;

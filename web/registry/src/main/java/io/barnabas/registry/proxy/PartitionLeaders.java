@@ -1,7 +1,7 @@
 package io.barnabas.registry.proxy;
 
-import static io.barnabas.environment.task.Stages.outcome;
-import static io.barnabas.environment.task.Stages.recovery;
+import static io.barnabas.environment.Stages.outcome;
+import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;

@@ -1,7 +1,7 @@
 package io.barnabas.registry.proxy;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.Backoff;
 import io.barnabas.registry.http.HttpError;
 import java.time.Duration;
 import java.util.function.Supplier;

@@ -2,13 +2,13 @@ package io.barnabas.registry.store;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.schema.CompatibilityLevel;
-import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.ProtobufSchema;
 import io.barnabas.schema.QualifiedSubject;
 import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.protobuf.ProtoFile;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.barnabas.registry.store;
 
-import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.SchemaParser;
 import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.SchemaText;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.limit.LruCache;
 import java.util.HashMap;
 import java.util.Map;

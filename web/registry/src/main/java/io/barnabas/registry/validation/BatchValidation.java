@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.config.topic.ValidationSettings;
 import io.barnabas.config.topic.ValidationSettings.Strategy;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.record.BatchRule;
 import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.RecordScanner;

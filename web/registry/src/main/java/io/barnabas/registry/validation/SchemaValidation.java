@@ -3,7 +3,7 @@ package io.barnabas.registry.validation;
 import io.barnabas.client.ClientException;
 import io.barnabas.config.acl.Requester;
 import io.barnabas.config.topic.ValidationSettings;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricType;
 import io.barnabas.observability.metrics.MetricWriter;

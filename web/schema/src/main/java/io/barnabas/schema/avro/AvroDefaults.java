@@ -1,8 +1,8 @@
 package io.barnabas.schema.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.limit.Budget;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.limit.Limits;
 import java.util.List;
 import org.apache.avro.Schema;

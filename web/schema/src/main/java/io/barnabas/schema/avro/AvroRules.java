@@ -1,6 +1,6 @@
 package io.barnabas.schema.avro;
 
-import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.limit.Limits;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;

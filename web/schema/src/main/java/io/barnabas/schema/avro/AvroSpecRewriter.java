@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.limit.Limits;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.barnabas.schema.decode;
 
-import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.SchemaCatalog;
 import io.barnabas.schema.SchemaText;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.limit.LruCache;
 import java.io.IOException;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.WireFormat;
+import io.barnabas.schema.protobuf.MessageIndexes;
 import io.barnabas.schema.protobuf.ProtoFile;
 import io.barnabas.schema.value.ProtobufDecoder;
 import java.io.IOException;

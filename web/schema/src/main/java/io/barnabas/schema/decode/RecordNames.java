@@ -7,6 +7,7 @@ import io.barnabas.schema.AvroSchema;
 import io.barnabas.schema.JsonSchema;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.ProtobufSchema;
+import io.barnabas.schema.protobuf.MessageIndexes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashSet;

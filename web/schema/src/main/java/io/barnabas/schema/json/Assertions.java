@@ -1,7 +1,7 @@
 package io.barnabas.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.barnabas.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.limit.Limits;
 import io.barnabas.schema.limit.SchemaJson;
 import java.util.ArrayList;

@@ -2,8 +2,6 @@ package io.barnabas.schema.limit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.schema.InvalidSchemaException;
-
 /** The limits that all formats share. */
 public final class Limits {
   public static final int MAX_CHARACTERS = 1 << 20;

@@ -3,7 +3,7 @@ package io.barnabas.schema.protobuf;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

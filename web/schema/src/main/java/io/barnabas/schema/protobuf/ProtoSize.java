@@ -5,7 +5,7 @@ import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
-import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.limit.Limits;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
-import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.limit.Limits;
 import java.math.BigInteger;
 import java.util.HexFormat;

@@ -7,7 +7,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.UnsafeByteOperations;
-import io.barnabas.schema.decode.MessageIndexes;
+import io.barnabas.schema.protobuf.MessageIndexes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

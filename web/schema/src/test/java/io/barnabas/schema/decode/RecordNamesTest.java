@@ -2,12 +2,12 @@ package io.barnabas.schema.decode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ProtobufSchema;
 import io.barnabas.schema.ReferenceResolver;
 import io.barnabas.schema.SchemaParser;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
+import io.barnabas.schema.limit.InvalidSchemaException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;

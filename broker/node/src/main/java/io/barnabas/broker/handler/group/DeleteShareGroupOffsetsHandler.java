@@ -8,7 +8,7 @@ import io.barnabas.broker.group.ProtocolGate;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.group.share.ShareGroups;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DeleteShareGroupOffsetsRequest;

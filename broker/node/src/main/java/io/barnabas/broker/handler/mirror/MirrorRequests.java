@@ -9,7 +9,7 @@ import io.barnabas.broker.request.Call;
 import io.barnabas.config.acl.Operation;
 import io.barnabas.config.acl.ResourceType;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;

@@ -1,6 +1,6 @@
 package io.barnabas.broker.handler.share;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.broker.group.ProtocolGate;
 import io.barnabas.broker.handler.LeaderHints;

@@ -1,6 +1,6 @@
 package io.barnabas.broker.handler.share;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 import static io.barnabas.protocol.RefusedException.invalidRequest;
 
 import io.barnabas.broker.access.Rights;
@@ -13,7 +13,7 @@ import io.barnabas.config.acl.ResourceType;
 import io.barnabas.coordinator.share.delivery.AckRange;
 import io.barnabas.coordinator.share.session.ShareSessions;
 import io.barnabas.coordinator.share.session.ShareSessions.Partition;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;

@@ -16,7 +16,7 @@ import io.barnabas.coordinator.share.delivery.AckRange;
 import io.barnabas.coordinator.share.delivery.Demand;
 import io.barnabas.coordinator.share.session.ShareSessions;
 import io.barnabas.coordinator.share.session.ShareSessions.Partition;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.ShareFetchRequest;

@@ -9,7 +9,7 @@ import io.barnabas.broker.share.SharePartitions.Target;
 import io.barnabas.coordinator.share.delivery.Acquired;
 import io.barnabas.coordinator.share.session.ShareSessions.Partition;
 import io.barnabas.environment.Outbound;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ShareFetchResponse;
 import io.barnabas.protocol.message.ShareFetchResponse.PartitionData;

@@ -6,7 +6,7 @@ import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.share.state.ShareCoordinator;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

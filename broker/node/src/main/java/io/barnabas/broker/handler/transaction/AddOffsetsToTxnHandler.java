@@ -9,7 +9,7 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.ProducerIdentity;
-import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.transaction.Participant;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.protocol.message.AddOffsetsToTxnRequest;

@@ -13,7 +13,7 @@ import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.coordinator.transaction.Participant;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest;

@@ -9,7 +9,7 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.message.DescribeTransactionsRequest;
 import io.barnabas.protocol.message.DescribeTransactionsResponse;
 import io.barnabas.protocol.message.DescribeTransactionsResponse.TopicData;

@@ -13,7 +13,7 @@ import io.barnabas.broker.request.Call;
 import io.barnabas.broker.transaction.TransactionParticipants;
 import io.barnabas.broker.transaction.TransactionalProducer;
 import io.barnabas.coordinator.ProducerIdentity;
-import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.group.offset.TransactionalCommit;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;

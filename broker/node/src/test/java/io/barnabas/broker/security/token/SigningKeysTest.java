@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.HostDefaults;
 import io.barnabas.config.InvalidConfigException;
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import io.barnabas.network.tls.issue.Authority;
 import io.barnabas.network.tls.issue.Identity;
 import io.barnabas.protocol.login.JaasText;

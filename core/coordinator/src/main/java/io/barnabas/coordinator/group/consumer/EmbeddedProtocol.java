@@ -5,9 +5,9 @@ import io.barnabas.coordinator.group.TopicCatalog.Topic;
 import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.environment.Outbound;
 import io.barnabas.protocol.MalformedMessageException;
+import io.barnabas.protocol.MessageWriter;
 import io.barnabas.protocol.message.ConsumerProtocolAssignment;
 import io.barnabas.protocol.message.ConsumerProtocolSubscription;
-import io.barnabas.protocol.primitive.MessageWriter;
 import java.nio.ByteBuffer;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.Decision;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

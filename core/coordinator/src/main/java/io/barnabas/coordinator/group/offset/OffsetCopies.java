@@ -8,6 +8,7 @@ import io.barnabas.coordinator.group.TopicCatalog.Topic;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.MessageReader;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
@@ -16,7 +17,6 @@ import io.barnabas.protocol.message.OffsetCommitResponse.OffsetCommitResponsePar
 import io.barnabas.protocol.message.OffsetCommitResponse.OffsetCommitResponseTopic;
 import io.barnabas.protocol.mirror.MirrorAnswer;
 import io.barnabas.protocol.mirror.MirrorAnswer.Origin;
-import io.barnabas.protocol.primitive.MessageReader;
 import io.barnabas.protocol.primitive.RawTaggedField;
 import io.barnabas.protocol.primitive.Uuid;
 import java.nio.charset.StandardCharsets;

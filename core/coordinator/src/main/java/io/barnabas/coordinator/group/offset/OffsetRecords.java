@@ -1,9 +1,9 @@
 package io.barnabas.coordinator.group.offset;
 
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
+import io.barnabas.protocol.MessageReader;
 import io.barnabas.protocol.coordinator.OffsetCommitKey;
 import io.barnabas.protocol.coordinator.OffsetCommitValue;
-import io.barnabas.protocol.primitive.MessageReader;
 import io.barnabas.protocol.primitive.RawTaggedField;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package io.barnabas.coordinator.group.regex;
 
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.TopicCatalog.Topic;
+import io.barnabas.environment.Stages;
 import io.barnabas.environment.Timers;
-import io.barnabas.environment.task.Stages;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;

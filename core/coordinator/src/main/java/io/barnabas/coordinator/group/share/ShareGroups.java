@@ -1,8 +1,8 @@
 package io.barnabas.coordinator.group.share;
 
-import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.HeartbeatSender;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.group.member.MemberErrors;
 import io.barnabas.coordinator.group.member.MemberSettings;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;

@@ -1,6 +1,6 @@
 package io.barnabas.coordinator.group.share;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.Stages.outcome;
 
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.assignor.Assignment;
@@ -8,8 +8,8 @@ import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Backoff;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;

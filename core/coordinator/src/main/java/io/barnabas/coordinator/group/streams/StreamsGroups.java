@@ -1,10 +1,10 @@
 package io.barnabas.coordinator.group.streams;
 
 import io.barnabas.coordinator.group.Group;
-import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.GroupType;
 import io.barnabas.coordinator.group.HeartbeatSender;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.group.streams.topology.StreamsStatus;
 import io.barnabas.coordinator.group.streams.topology.Topology;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;

@@ -1,7 +1,7 @@
 package io.barnabas.coordinator.share.delivery;
 
-import io.barnabas.environment.task.Defects;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Defects;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;

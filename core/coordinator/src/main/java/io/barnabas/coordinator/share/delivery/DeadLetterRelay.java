@@ -2,12 +2,12 @@ package io.barnabas.coordinator.share.delivery;
 
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.StateBatch;
+import io.barnabas.environment.Backoff;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Backoff;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.environment.task.Task;
-import io.barnabas.environment.task.Tasks;
+import io.barnabas.environment.Stages;
+import io.barnabas.environment.Task;
+import io.barnabas.environment.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.runtime.StateMachine;
 import io.barnabas.coordinator.runtime.TrackedMap;
 import io.barnabas.coordinator.runtime.TrackedValue;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.coordinator.ShareRecords;

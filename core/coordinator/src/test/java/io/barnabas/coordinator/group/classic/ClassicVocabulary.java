@@ -1,11 +1,11 @@
 package io.barnabas.coordinator.group.classic;
 
-import io.barnabas.coordinator.group.GroupConfig;
-import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupMetrics;
 import io.barnabas.coordinator.group.OffsetCommitter;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
+import io.barnabas.coordinator.group.assembly.GroupConfig;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.group.consumer.ConsumerProtocol;
 import io.barnabas.coordinator.group.consumer.UniformSettings;
 import io.barnabas.coordinator.group.offset.OffsetConfig;

@@ -1,10 +1,10 @@
 package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.Group;
-import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.OffsetCommitter;
 import io.barnabas.coordinator.group.Requester;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.group.script.Event;
 import io.barnabas.coordinator.group.script.Stage;
 import io.barnabas.coordinator.group.script.Transcript;

@@ -2,12 +2,12 @@ package io.barnabas.coordinator.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.coordinator.group.GroupConfig;
-import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupMetrics;
 import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog.Topic;
+import io.barnabas.coordinator.group.assembly.GroupConfig;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.group.classic.ClassicConfig;
 import io.barnabas.coordinator.group.offset.OffsetConfig;
 import io.barnabas.coordinator.group.script.Stage;

@@ -1,7 +1,7 @@
 package io.barnabas.coordinator.group.migration;
 
-import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.Requester;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.group.consumer.EmbeddedProtocol;
 import io.barnabas.coordinator.group.consumer.MigrationPolicy;
 import io.barnabas.coordinator.group.script.Event;

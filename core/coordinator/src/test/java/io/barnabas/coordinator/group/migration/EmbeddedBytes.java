@@ -2,9 +2,9 @@ package io.barnabas.coordinator.group.migration;
 
 import io.barnabas.environment.Outbound;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.MessageWriter;
 import io.barnabas.protocol.message.ConsumerProtocolAssignment;
 import io.barnabas.protocol.message.ConsumerProtocolSubscription;
-import io.barnabas.protocol.primitive.MessageWriter;
 import java.nio.ByteBuffer;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.barnabas.coordinator.group.migration;
 
-import io.barnabas.coordinator.group.GroupConfig;
-import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupMetrics;
+import io.barnabas.coordinator.group.assembly.GroupConfig;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.group.classic.ClassicConfig;
 import io.barnabas.coordinator.group.consumer.ChangingTopics;
 import io.barnabas.coordinator.group.consumer.ConsumerProtocol;

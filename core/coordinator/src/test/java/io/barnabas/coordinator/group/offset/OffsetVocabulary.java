@@ -1,7 +1,7 @@
 package io.barnabas.coordinator.group.offset;
 
-import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.TopicCatalog.Topic;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.group.script.Event;
 import io.barnabas.coordinator.group.script.Stage;
 import io.barnabas.coordinator.group.script.Transcript;

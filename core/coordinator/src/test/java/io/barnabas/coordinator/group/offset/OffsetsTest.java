@@ -2,9 +2,9 @@ package io.barnabas.coordinator.group.offset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.OffsetCommitter;
 import io.barnabas.coordinator.group.TopicCatalog;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.RecordOrigin;
 import io.barnabas.protocol.ErrorCode;

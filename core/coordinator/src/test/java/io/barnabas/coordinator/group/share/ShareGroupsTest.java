@@ -4,8 +4,8 @@ import static io.barnabas.coordinator.group.script.ProtocolStage.CLIENT;
 import static io.barnabas.coordinator.group.script.ProtocolStage.errorOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.HeartbeatSender;
+import io.barnabas.coordinator.group.assembly.GroupCoordinator;
 import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.group.assignor.GroupAssignment;
 import io.barnabas.coordinator.group.assignor.MemberSpec;
@@ -13,7 +13,7 @@ import io.barnabas.coordinator.group.member.MemberSettings;
 import io.barnabas.coordinator.group.script.ProtocolStage;
 import io.barnabas.coordinator.runtime.InMemoryRuntime;
 import io.barnabas.coordinator.share.state.ShareStateSummary;
-import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.Defects;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestPartition;

@@ -2,7 +2,7 @@ package io.barnabas.metadata.controller.node;
 
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.ClusterConfig;
-import io.barnabas.metadata.controller.ControllerResult;
+import io.barnabas.metadata.ControllerResult;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.MetadataVersion;

@@ -1,6 +1,6 @@
 package io.barnabas.metadata.controller.node;
 
-import io.barnabas.metadata.controller.ControllerResult;
+import io.barnabas.metadata.ControllerResult;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.KnownFeature;

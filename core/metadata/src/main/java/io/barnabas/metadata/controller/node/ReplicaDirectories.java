@@ -1,6 +1,6 @@
 package io.barnabas.metadata.controller.node;
 
-import io.barnabas.metadata.controller.ControllerResult;
+import io.barnabas.metadata.ControllerResult;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.election.Remainder;
 import io.barnabas.metadata.image.BrokerRegistration;

@@ -1,8 +1,0 @@
-package io.barnabas.coordinator.group;
-
-import io.barnabas.coordinator.group.classic.ClassicConfig;
-import io.barnabas.coordinator.group.consumer.ConsumerProtocol;
-import io.barnabas.coordinator.group.offset.OffsetConfig;
-
-/** Holds the broker's settings of groups, for each part of the coordinator. */
-public record GroupConfig(ClassicConfig classic, OffsetConfig offsets, ConsumerProtocol consumer) {}
