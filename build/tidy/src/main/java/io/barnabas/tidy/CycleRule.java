@@ -9,18 +9,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the product's packages form no cycle apart from the imports in {@link #LIST}, and
- * that each listed import still closes a cycle. A package that spans modules counts as one package.
+ * Checks that the product's packages form no cycle. Only the client library has exceptions, which
+ * are in {@link #LIST}, and each of them must still close a cycle.
  */
 final class CycleRule {
   static final Path LIST = Path.of("build/tidy/package-cycles.txt");
-
-  private static final String TANGLED = "[not yet untangled]";
-  private static final Set<String> REASONS =
-      Set.of("[released signature]", "[released classes]", "[simpler with the cycle]", TANGLED);
 
   /** Each import, with its first occurrence. */
   private final Map<PackageImport, Finding> imports = new TreeMap<>();
@@ -48,43 +44,18 @@ final class CycleRule {
           new Finding(place.file(), place.line(), closing + " is part of the cycle " + cycle));
     }
     Set<PackageImport> needed = needed(known);
-    boolean hasReason = false;
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
-      PackageImport entry = PackageImport.parse(line);
-      if (REASONS.contains(line)) {
-        hasReason = true;
-      } else if (entry != null && hasReason) {
+      PackageImport entry = entry(line);
+      if (entry != null) {
         if (!needed.contains(entry)) {
           findings.add(new Finding(LIST, i + 1, entry + " is gone or closes no cycle"));
         }
       } else if (!line.isBlank() && !line.startsWith("#")) {
-        findings.add(new Finding(LIST, i + 1, "expected an import below a reason: " + line));
+        findings.add(new Finding(LIST, i + 1, "expected an import of the client library: " + line));
       }
     }
     return findings;
-  }
-
-  /**
-   * Regenerates the list's last section. Earlier sections only lose the entries that are no longer
-   * needed.
-   */
-  String rewrite(String list) {
-    List<String> lines = list.lines().toList();
-    List<String> head = lines.stream().takeWhile(line -> !line.equals(TANGLED)).toList();
-    List<PackageImport> known = new ArrayList<>(entries(lines));
-    known.addAll(PackageGraph.feedback(without(known)));
-    Set<PackageImport> left = needed(known);
-    List<String> written = new ArrayList<>();
-    for (String line : head) {
-      PackageImport entry = PackageImport.parse(line);
-      if (entry == null || left.remove(entry)) {
-        written.add(line);
-      }
-    }
-    written.add(TANGLED);
-    left.forEach(entry -> written.add(entry.toString()));
-    return written.stream().collect(Collectors.joining("\n", "", "\n"));
   }
 
   /**
@@ -112,6 +83,10 @@ final class CycleRule {
   }
 
   private static List<PackageImport> entries(List<String> lines) {
-    return lines.stream().map(PackageImport::parse).filter(Objects::nonNull).toList();
+    return lines.stream().map(CycleRule::entry).filter(Objects::nonNull).toList();
+  }
+
+  private static @Nullable PackageImport entry(String line) {
+    return line.matches("client\\b.*") ? PackageImport.parse(line) : null;
   }
 }

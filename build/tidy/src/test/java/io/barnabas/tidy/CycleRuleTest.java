@@ -10,9 +10,11 @@ class CycleRuleTest {
   private static final JavaSource A =
       source("main", "a", "import io.barnabas.b.B; import io.barnabas.b.Other; class A {}");
   private static final JavaSource B =
-      source("main", "b", "import io.barnabas.c.C; import io.barnabas.c.Other; class B {}");
-  private static final JavaSource C = source("main", "c", "import io.barnabas.a.A; class C {}");
-  private static final String KNOWN = "[not yet untangled]\nc -> a.A\n";
+      source(
+          "main", "b", "import io.barnabas.client.C; import io.barnabas.client.Other; class B {}");
+  private static final JavaSource C =
+      source("main", "client", "import io.barnabas.a.A; class C {}");
+  private static final String KNOWN = "# Why.\nclient -> a.A\n";
 
   private static JavaSource source(String tree, String name, String text) {
     return JavaSource.parse(
@@ -28,46 +30,41 @@ class CycleRuleTest {
   void a_cycle_is_found_at_its_weakest_link_unless_that_is_listed() {
     assertThat(check("", A, B, C))
         .containsExactly(
-            "web/m/src/main/java/c.java:2: c -> a.A is part of the cycle c -> a -> b -> c");
+            "web/m/src/main/java/client.java:2: client -> a.A is part of the cycle client -> a -> b -> client");
     assertThat(check(KNOWN, A, B, C)).isEmpty();
     assertThat(check("", A, B)).isEmpty();
   }
 
   @Test
   void another_type_needs_another_entry() {
-    JavaSource more = source("main", "c", "import io.barnabas.a.A; import io.barnabas.a.New;");
-    assertThat(check(KNOWN, A, B, more)).singleElement().asString().contains("c -> a.New");
+    JavaSource more = source("main", "client", "import io.barnabas.a.A; import io.barnabas.a.New;");
+    assertThat(check(KNOWN, A, B, more)).singleElement().asString().contains("client -> a.New");
   }
 
   @Test
   void static_imports_and_qualified_names_count_but_tests_and_comments_do_not() {
     for (String text :
         List.of("import static io.barnabas.a.A.Inner.x;", "class C { io.barnabas.a.A a; }")) {
-      assertThat(check("", A, B, source("main", "c", text))).hasSize(1);
-      assertThat(check(KNOWN, A, B, source("main", "c", text))).isEmpty();
-      assertThat(check("", A, B, source("test", "c", text))).isEmpty();
-      assertThat(check("", A, B, source("main", "c", "// " + text))).isEmpty();
+      assertThat(check("", A, B, source("main", "client", text))).hasSize(1);
+      assertThat(check(KNOWN, A, B, source("main", "client", text))).isEmpty();
+      assertThat(check("", A, B, source("test", "client", text))).isEmpty();
+      assertThat(check("", A, B, source("main", "client", "// " + text))).isEmpty();
     }
   }
 
   @Test
   void an_entry_fails_once_its_import_or_its_cycle_is_gone() {
-    String stale = CycleRule.LIST + ":2: c -> a.A is gone or closes no cycle";
+    String stale = CycleRule.LIST + ":2: client -> a.A is gone or closes no cycle";
     assertThat(check(KNOWN, A, B)).containsExactly(stale);
     assertThat(check(KNOWN, A, C)).containsExactly(stale);
   }
 
   @Test
-  void an_entry_needs_a_reason() {
-    assertThat(check("c -> a.A\n", A, B, C)).hasSize(1);
-    assertThat(check("[other]\n" + KNOWN, A, B, C)).hasSize(1);
-  }
-
-  @Test
-  void rewriting_keeps_reasons_drops_stale_entries_and_adds_missing_ones() {
-    CycleRule rule = new CycleRule(List.of(A, B, C));
-    assertThat(rule.rewrite("[not yet untangled]\nx -> y.Gone\n")).isEqualTo(KNOWN);
-    String released = "[released signature]\n# Why.\nc -> a.A\n[not yet untangled]\n";
-    assertThat(rule.rewrite(released + "a -> b.B\na -> b.Other\n")).isEqualTo(released);
+  void a_cycle_outside_the_client_cannot_be_listed() {
+    JavaSource back = source("main", "b", "import io.barnabas.a.A; class B {}");
+    assertThat(check("b -> a.A\n", A, back))
+        .containsExactly(
+            "web/m/src/main/java/b.java:2: b -> a.A is part of the cycle b -> a -> b",
+            CycleRule.LIST + ":1: expected an import of the client library: b -> a.A");
   }
 }

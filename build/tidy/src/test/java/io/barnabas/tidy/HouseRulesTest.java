@@ -2,8 +2,6 @@ package io.barnabas.tidy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -68,13 +66,13 @@ class HouseRulesTest {
   }
 
   @Test
-  void packages_form_only_the_known_cycles() throws IOException {
-    CycleRule rule = new CycleRule(SOURCES);
-    if (System.getProperty("cycles.record") != null) {
-      String list = rule.rewrite(CHECKOUT.read(CycleRule.LIST));
-      Files.writeString(CHECKOUT.root().resolve(CycleRule.LIST), list);
-    }
-    assertThat(rule.check(CHECKOUT.read(CycleRule.LIST)))
+  void each_module_has_one_package_root() {
+    assertThat(RootRule.check(SOURCES)).isEmpty();
+  }
+
+  @Test
+  void only_the_clients_packages_form_cycles() {
+    assertThat(new CycleRule(SOURCES).check(CHECKOUT.read(CycleRule.LIST)))
         .as("see the head of %s", CycleRule.LIST)
         .isEmpty();
   }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,5 +97,23 @@ class RulesTest {
         .extracting(Finding::message)
         .containsExactly(
             "names NotThere, which is not there", "names core/gone.md, which is not there");
+  }
+
+  @Test
+  void a_second_root_and_a_shared_root_are_found() {
+    assertThat(roots("core/log/log", "core/log/log/read", "core/config/config")).isEmpty();
+    assertThat(roots("core/log/log", "core/log/other"))
+        .containsExactly("core/log has the root log too");
+    assertThat(roots("core/log/log", "core/remote/log/remote"))
+        .containsExactly("log is the root of core/log too");
+  }
+
+  private static List<String> roots(String... modulesAndPackages) {
+    List<JavaSource> sources =
+        Stream.of(modulesAndPackages)
+            .map(it -> it.replaceFirst("^\\w+/\\w+", "$0/src/main/java/io/barnabas") + "/A.java")
+            .map(it -> JavaSource.parse(Path.of(it), "class A {}"))
+            .toList();
+    return RootRule.check(sources).stream().map(Finding::message).toList();
   }
 }

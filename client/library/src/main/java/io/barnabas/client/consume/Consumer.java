@@ -81,11 +81,7 @@ public final class Consumer<K, V> implements AutoCloseable {
         parts.cluster().beforeClose(() -> leave(GroupMember::leave, LEAVE_WITH_CLIENT_MS));
   }
 
-  /**
-   * Opens a consumer.
-   *
-   * @param settings with Kafka's names
-   */
+  /** Opens a consumer. The settings have Kafka's names. */
   @Internal
   public static <K, V> Consumer<K, V> open(
       Cluster cluster,
