@@ -3,7 +3,6 @@ package io.barnabas.registry.http;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import com.sun.net.httpserver.Headers;
 import io.barnabas.http.ClientGoneException;
 import io.barnabas.http.EventWriter;
 import io.barnabas.http.Exchange;
@@ -181,9 +180,7 @@ final class Dispatcher implements HttpServer.Handler {
 
   private static Request requestOf(
       RequestHead head, Caller caller, Router.Match<?> match, JsonNode body, long bodyBytes) {
-    Headers headers = new Headers();
-    head.headers().forEach(it -> headers.add(it.getKey(), it.getValue()));
-    return new Request(caller, match.names(), head.query(), headers, body, (int) bodyBytes);
+    return new Request(caller, match.names(), head.query(), head, body, (int) bodyBytes);
   }
 
   /** Releases the lease when the call returns, or after sending if the response holds memory. */

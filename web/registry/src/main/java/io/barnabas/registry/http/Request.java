@@ -1,7 +1,7 @@
 package io.barnabas.registry.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.sun.net.httpserver.Headers;
+import io.barnabas.http.RequestHead;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,7 +19,7 @@ public record Request(
     Caller caller,
     Map<String, String> names,
     Map<String, List<String>> query,
-    Headers headers,
+    RequestHead head,
     JsonNode json,
     int bodyBytes) {
   /** The value of the path placeholder {@code {name}}. */
@@ -64,7 +64,7 @@ public record Request(
   }
 
   public Optional<String> header(String name) {
-    return Optional.ofNullable(headers.getFirst(name));
+    return Optional.of(head.header(name)).filter(it -> !it.isEmpty());
   }
 
   /** The content type in lower case and without parameters; empty if there is none. */
