@@ -35,6 +35,8 @@ public final class Patience {
   }
 
   /**
+   * Creates the wait for a controller.
+   *
    * @param controllers how messages name the controllers that are tried
    */
   public static Patience of(BrokerConfig config, Shard shard, String controllers) {

@@ -34,6 +34,8 @@ public record MessageIndexes(List<Integer> path) {
   }
 
   /**
+   * Reads the indexes that precede a payload; null if it has none that exist.
+   *
    * @param exists tells a long path from the first bytes of a payload without indexes
    */
   public static @Nullable MessageIndexes takeIf(
