@@ -7,8 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a method of the public API's types that is public only for other packages of Barnabas. It
- * may change or be removed in any release.
+ * Marks a method of the public API's types that may change or be removed in any release.
+ *
+ * <p>Internal: such a method is public only for other packages of Barnabas.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -119,7 +119,9 @@ final class HiddenFailures {
         .anyMatch(
             step ->
                 step instanceof InvokeInstruction call
-                    && call.owner().asInternalName().matches(".*/(task/Stages|partition/Failure)"));
+                    && call.owner()
+                        .asInternalName()
+                        .matches(".*/(environment/Stages|partition/Failure)"));
   }
 
   private static boolean isStage(ClassDesc type) {
