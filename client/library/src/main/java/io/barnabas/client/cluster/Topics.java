@@ -307,11 +307,6 @@ public final class Topics {
     timer = shard.timers().schedule(maxAgeMs, this::renew);
   }
 
-  /** Asks for all topics there are; they do not count as in use. */
-  public CompletionStage<Collection<TopicView>> all() {
-    return brokers.describe(MetadataReading.ofAllTopics()).thenApply(ClusterView::allTopics);
-  }
-
   /** Asks nobody any more. */
   public void close() {
     closed = true;

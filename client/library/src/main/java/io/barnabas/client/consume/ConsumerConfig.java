@@ -33,11 +33,7 @@ public record ConsumerConfig(
    * @param rack where the consumer is, so that a replica nearby may serve it; empty for nowhere
    */
   public record Fetching(
-      int maxWaitMs, int minBytes, int maxBytes, int maxPartitionBytes, String rack) {
-    public Fetching(int maxWaitMs, int minBytes, int maxBytes, int maxPartitionBytes) {
-      this(maxWaitMs, minBytes, maxBytes, maxPartitionBytes, "");
-    }
-  }
+      int maxWaitMs, int minBytes, int maxBytes, int maxPartitionBytes, String rack) {}
 
   /**
    * From properties with Kafka's names.
