@@ -71,20 +71,33 @@ public final class OlderNodes {
   }
 
   /**
-   * Fails with {@link MetadataStoreException} if an older node is running. Otherwise a controller
-   * begins to watch for older nodes that join later.
+   * Fails with {@link MetadataStoreException} if this node would join a cluster of older nodes.
+   * Otherwise a controller begins to keep older nodes out.
    */
   public CompletionStage<Void> requireNone() {
     return survey()
         .thenAccept(
             found -> {
-              if (!found.isEmpty()) {
+              if (!found.isEmpty() && !isUpgradedBeside(found)) {
                 throw new MetadataStoreException(found.getFirst().message());
               }
               if (config.cluster().isController()) {
+                refuse(found);
                 watch();
               }
             });
+  }
+
+  /**
+   * A broker registers its release only after this check, which shows that the cluster was
+   * upgraded. A forgotten older node must not keep the others from restarting, unless it is the
+   * active controller.
+   */
+  private boolean isUpgradedBeside(List<Refusal> older) {
+    return older.stream().noneMatch(it -> it.node().id() == cluster.store().leaderId())
+        && cluster.image().brokers().values().stream()
+            .flatMap(it -> it.features().stream())
+            .anyMatch(it -> it.name().equals(NodeRelease.FEATURE));
   }
 
   /** Whether a node must stay fenced, and get no vote. May be called from any thread. */
@@ -119,7 +132,11 @@ public final class OlderNodes {
         .filter(it -> !refuses(it.node().id()))
         .map(Refusal::message)
         .distinct()
-        .forEach(it -> log.error("{}. Until then, that node stays fenced and gets no vote", it));
+        .forEach(
+            it ->
+                log.error(
+                    "{}. This cluster is already upgraded, so stop that node and start this release on it. Until then, it stays fenced and gets no vote",
+                    it));
     refusals = found;
     return found.isEmpty() && suspects().isEmpty() ? Task.IDLE : RETRY_MS;
   }

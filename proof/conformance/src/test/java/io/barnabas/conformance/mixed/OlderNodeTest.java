@@ -94,6 +94,12 @@ class OlderNodeTest {
     cluster.start(3, older);
     cluster.process(1).awaitWarning(Pattern.compile(REFUSAL.formatted(3)));
     cluster.await(() -> assertThat(brokersSeenBy(cluster, 1)).containsExactlyInAnyOrder(1, 2));
+
+    // The forgotten node does not keep an upgraded one from restarting.
+    cluster.stop(1);
+    cluster.start(1, BARNABAS);
+    cluster.process(1).awaitReady();
+    cluster.await(() -> assertThat(brokersSeenBy(cluster, 1)).containsExactlyInAnyOrder(1, 2));
     cluster.stop(3);
     cluster.start(3, BARNABAS);
     sendAndReadAll(cluster);
