@@ -34,7 +34,7 @@ final class LineFormat {
    * @param head the file's first bytes
    */
   LineFormat(ByteBuffer head, String file) throws UserTextException {
-    byte[] start = new byte[Math.min(Integer.BYTES, head.limit())];
+    byte[] start = new byte[head.limit()];
     head.get(0, start);
     charset = UserText.charsetOf(start, file);
     byte[] mark = "\uFEFF".getBytes(charset);

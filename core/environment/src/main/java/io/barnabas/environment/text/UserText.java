@@ -21,8 +21,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UserText {
   private static final int MAX_BYTES = 256 << 20;
-  private static final int MARK_BYTES = 4;
+  private static final int HEAD_BYTES = 4096;
 
   /** UTF-32LE precedes UTF-16LE, whose mark is a prefix of its own. */
   private static final List<Charset> MARKED =
@@ -96,8 +98,8 @@ public final class UserText {
    */
   public static LineNumberReader lines(InputStream stream, String source) throws IOException {
     InputStream in = new BufferedInputStream(stream);
-    byte[] head = new byte[MARK_BYTES];
-    in.mark(MARK_BYTES);
+    byte[] head = new byte[HEAD_BYTES];
+    in.mark(HEAD_BYTES);
     int length = in.read(head);
     in.reset();
     CharsetDecoder decoder = decoder(Arrays.copyOf(head, Math.max(0, length)), source);
@@ -124,15 +126,27 @@ public final class UserText {
    * @throws UserTextException for UTF-16 without a mark, which a UTF-8 decoder would accept
    */
   public static Charset charsetOf(byte[] text, String source) throws UserTextException {
-    String head = new String(text, 0, Math.min(text.length, MARK_BYTES), ISO_8859_1);
-    if (head.matches("([^\0]\0){2}|(\0[^\0]){2}|[^\0]\0{3}|\0{3}[^\0]")) {
+    String head = new String(text, 0, Math.min(text.length, HEAD_BYTES), ISO_8859_1);
+    Optional<Charset> marked =
+        MARKED.stream()
+            .filter(it -> head.startsWith(new String("\uFEFF".getBytes(it), ISO_8859_1)))
+            .findFirst();
+    if (marked.isEmpty() && isWide(head)) {
       throw new UserTextException(
           source, "UTF-16 or UTF-32 without a byte order mark; save it as UTF-8, or with the mark");
     }
-    return MARKED.stream()
-        .filter(it -> head.startsWith(new String("\uFEFF".getBytes(it), ISO_8859_1)))
-        .findFirst()
-        .orElse(UTF_8);
+    return marked.orElse(UTF_8);
+  }
+
+  /**
+   * Wide text shows in its first characters or, in other scripts than Latin, in its line ends. A
+   * log in UTF-8 may have NULs too, but seldom beside a line end, and not always at even offsets.
+   */
+  private static boolean isWide(String head) {
+    return head.matches("(?s)(([^\0]\0){2}|(\0[^\0]){2}|[^\0]\0{3}|\0{3}[^\0]).*")
+        || Stream.of("\n\0(?!\0\0)", "(?<!\0\0)\0\n")
+            .map(end -> Pattern.compile(end).matcher(head).results().toList())
+            .anyMatch(ends -> !ends.isEmpty() && ends.stream().allMatch(it -> it.start() % 2 == 0));
   }
 
   /** The bytes of a file or pipe, up to 256 MiB. */

@@ -60,6 +60,21 @@ class UserTextTest {
     assertThatThrownBy(() -> lines(saved)).hasMessageStartingWith(refusal);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+  void soIsTextInAnotherScript(Charset charset) {
+    for (String text : List.of("Привет\r\nok\r\n", "你好上\n一\n")) {
+      assertThatThrownBy(() -> lines(text.getBytes(charset)))
+          .hasMessageContaining("without a byte order mark");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"up\n\0\0\0\0\0\0crashed\n", "up\n\0one\n\0two\n\0", "key\0value\n"})
+  void nulsInUtf8AreNotTakenForWideText(String text) throws IOException {
+    assertThat(UserText.charsetOf(text.getBytes(UTF_8), "f")).isEqualTo(UTF_8);
+  }
+
   @Test
   void dataInAnotherEncodingIsRefusedWithItsLine() {
     assertThatThrownBy(() -> UserText.decode("one\r\n北京".getBytes(GBK), "plan.csv", null))
