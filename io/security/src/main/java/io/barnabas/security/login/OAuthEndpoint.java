@@ -36,6 +36,10 @@ public final class OAuthEndpoint {
   private static final int TOO_MANY_REQUESTS = 429;
   private static final Pattern ERROR_CODE = Pattern.compile("\"error\"\\s*:\\s*\"([a-z_]{1,40})\"");
 
+  /** The JDK reports a proxy's response to CONNECT only in an exception's message. */
+  private static final Pattern TUNNEL_REFUSED =
+      Pattern.compile("Proxy returns \"HTTP/\\S+ 4(?!29)");
+
   private final URL url;
   private final Proxies proxies;
   private final @Nullable SSLSocketFactory tls;
@@ -166,7 +170,10 @@ public final class OAuthEndpoint {
           proxy != null && (status == 0 || ForwardProxy.mayFailWith(status))
               ? new IOException(e.getMessage() + " (" + proxy.advice() + ")", e)
               : e;
-      boolean isFinal = !isTransient(status) || e.getCause() instanceof CertificateException;
+      boolean isFinal =
+          !isTransient(status)
+              || e.getCause() instanceof CertificateException
+              || TUNNEL_REFUSED.matcher(String.valueOf(e.getMessage())).find();
       throw isFinal ? new RefusalException(failure) : failure;
     } finally {
       http.disconnect();

@@ -123,8 +123,12 @@ public final class Proxies {
     return proxy;
   }
 
+  /** As in the AWS SDK, https:// in HTTP_PROXY names a plain proxy. Ignoring it would bypass it. */
   private Optional<ForwardProxy> parse(String variable) {
-    return ForwardProxy.parse(environment.getOrDefault(variable, "").strip(), variable);
+    String url = environment.getOrDefault(variable, "").strip();
+    return ForwardProxy.parse(
+        variable.equalsIgnoreCase("http_proxy") ? url.replaceFirst("^https:", "http:") : url,
+        variable);
   }
 
   /**

@@ -11,6 +11,8 @@ import io.barnabas.security.proxy.Proxies;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -103,6 +105,34 @@ class TokenEndpointTest {
     assertThatThrownBy(() -> postThroughProxy(settings.get(URL_SETTING)))
         .hasMessageContainingAll("HTTP " + status, "http_proxy", "NO_PROXY");
     assertThat(received).hasSize(1);
+  }
+
+  @Test
+  void aRefusedTunnelIsNotRetried() throws IOException {
+    try (var proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Thread.startVirtualThread(
+          () -> {
+            try (Socket client = proxy.accept()) {
+              client.getOutputStream().write("HTTP/1.1 403 Forbidden\r\n\r\n".getBytes(UTF_8));
+              client.getInputStream().readAllBytes();
+            } catch (IOException closed) {
+              // The client has the response.
+            }
+          });
+      var environment = Map.of("https_proxy", "127.0.0.1:" + proxy.getLocalPort());
+      settings.put(URL_SETTING, "https://127.0.0.1:1/token");
+      var endpoint =
+          new OAuthEndpoint(
+              URL_SETTING,
+              "sasl.login.",
+              options,
+              settings::get,
+              new Proxies(Properties::new, environment));
+
+      assertThatThrownBy(endpoint::get)
+          .isInstanceOf(OAuthEndpoint.RefusalException.class)
+          .hasMessageContainingAll("403", "https_proxy", "NO_PROXY");
+    }
   }
 
   @Test

@@ -38,7 +38,7 @@ class ProxiesTest {
     "HTTP_PROXY=a:1, http://localhost:9000, ''",
     "HTTP_PROXY=a:1, http://[::1]:9000, ''",
     "HTTP_PROXY=localhost:1, http://127.0.0.1:9000, localhost:1",
-    "HTTP_PROXY=https://b:2, http://store, ''",
+    "HTTP_PROXY=https://b:2, http://store, b:2",
     "HTTPS_PROXY=https://a:1, https://store, ''",
     "HTTPS_PROXY=socks5://me:x@a:1, https://store, ''",
     "HTTPS_PROXY=a:99999, https://store, ''"
