@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Logging options from the start script and the JVM's system properties. */
 record LogOptions(Properties system, Map<String, String> environment) {
-  /** Still honored, because earlier releases read their log levels from these properties. */
+  /** The start scripts pass log levels in these properties. */
   private static final String LEVEL_PROPERTY = "tinylog.level";
 
   Optional<Path> directory() {

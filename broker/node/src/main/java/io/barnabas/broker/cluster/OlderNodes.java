@@ -74,7 +74,7 @@ public final class OlderNodes {
    * Fails with {@link MetadataStoreException} if this node would join a cluster of older nodes.
    * Otherwise a controller begins to keep older nodes out.
    */
-  public CompletionStage<Void> requireNone() {
+  public CompletionStage<Void> keepOut() {
     return survey()
         .thenAccept(
             found -> {

@@ -291,7 +291,7 @@ public final class ClusterMember {
 
   private CompletionStage<Void> requireNoOlderNode() {
     return controller instanceof ActiveController cluster
-        ? cluster.olderNodes().requireNone()
+        ? cluster.olderNodes().keepOut()
         : Stages.done();
   }
 

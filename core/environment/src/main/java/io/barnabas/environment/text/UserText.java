@@ -140,13 +140,16 @@ public final class UserText {
 
   /**
    * Wide text shows in its first characters or, in other scripts than Latin, in its line ends. A
-   * log in UTF-8 may have NULs too, but seldom beside a line end, and not always at even offsets.
+   * log in UTF-8 may have NULs too, but not beside most line ends, and not always at even offsets.
    */
   private static boolean isWide(String head) {
+    long feeds = head.chars().filter(it -> it == '\n').count();
     return head.matches("(?s)(([^\0]\0){2}|(\0[^\0]){2}|[^\0]\0{3}|\0{3}[^\0]).*")
         || Stream.of("\n\0(?!\0\0)", "(?<!\0\0)\0\n")
             .map(end -> Pattern.compile(end).matcher(head).results().toList())
-            .anyMatch(ends -> !ends.isEmpty() && ends.stream().allMatch(it -> it.start() % 2 == 0));
+            .anyMatch(
+                ends ->
+                    ends.size() > feeds / 2 && ends.stream().allMatch(it -> it.start() % 2 == 0));
   }
 
   /** The bytes of a file or pipe, up to 256 MiB. */

@@ -70,7 +70,13 @@ class UserTextTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"up\n\0\0\0\0\0\0crashed\n", "up\n\0one\n\0two\n\0", "key\0value\n"})
+  @ValueSource(
+      strings = {
+        "ab\0\nnext\n",
+        "up\n\0\0\0\0\0\0crashed\n",
+        "up\n\0one\n\0two\n\0",
+        "key\0value\n"
+      })
   void nulsInUtf8AreNotTakenForWideText(String text) throws IOException {
     assertThat(UserText.charsetOf(text.getBytes(UTF_8), "f")).isEqualTo(UTF_8);
   }
