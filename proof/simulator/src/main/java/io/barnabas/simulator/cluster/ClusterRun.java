@@ -1,8 +1,10 @@
 package io.barnabas.simulator.cluster;
 
+
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.simulated.SeededRandomness;
@@ -14,7 +16,6 @@ import io.barnabas.simulator.Watch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -101,13 +102,8 @@ final class ClusterRun {
   }
 
   /** Asks until it is there: a broker may be fenced for a moment. */
-  private void askForTopic() {
-    CreatableTopic wanted =
-        new CreatableTopic()
-            .name(TOPIC)
-            .numPartitions(partitionCount)
-            .replicationFactor((short) Math.min(replicationFactor, cluster.brokers().size()));
-    if (cluster.partition(TOPIC, 0) == null) {
+  private void askFor(CreatableTopic wanted) {
+    if (cluster.partition(wanted.name(), 0) == null) {
       clients
           .newConnections()
           .to(1)
@@ -115,17 +111,26 @@ final class ClusterRun {
               7,
               new CreateTopicsRequest().topics(List.of(wanted)),
               CreateTopicsResponse.class,
-              _ -> clients.later(LOOK, this::askForTopic),
+              _ -> clients.later(LOOK, () -> askFor(wanted)),
               () -> {});
     }
   }
 
-  private void createTopic() {
-    askForTopic();
+  private TopicImage create(CreatableTopic wanted) {
+    askFor(wanted);
     requireOfAll(
-        node -> node.knows(image -> image.topics().find(TOPIC) != null),
+        node -> node.knows(image -> image.topics().find(wanted.name()) != null),
         "does not hear of the topic");
-    TopicImage topic = Objects.requireNonNull(cluster.image().topics().find(TOPIC));
+    return cluster.topic(wanted.name());
+  }
+
+  private void createTopic() {
+    TopicImage topic =
+        create(
+            new CreatableTopic()
+                .name(TOPIC)
+                .numPartitions(partitionCount)
+                .replicationFactor((short) Math.min(replicationFactor, cluster.brokers().size())));
     for (int index = 0; index < partitionCount; index++) {
       partitions.add(SimulatedPartition.of(cluster, topic, index));
     }
@@ -171,6 +176,22 @@ final class ClusterRun {
     partitions.forEach(it -> writers.add(new Writer(clients, it, writers.size())));
     return new HiccupScenario(
         world, cluster, quorum, patience, new Producers(clients, cluster, partitions, writers));
+  }
+
+  /** It has a topic of its own, whose one partition a given broker leads. */
+  PlainProducer startPlainProducer(int leader, short acks) {
+    int brokers = cluster.brokers().size();
+    List<Integer> replicas = List.of(leader, leader % brokers + 1, (leader + 1) % brokers + 1);
+    TopicImage topic =
+        create(
+            new CreatableTopic()
+                .name(PlainProducer.TOPIC)
+                .numPartitions(-1)
+                .replicationFactor((short) -1)
+                .assignments(List.of(new CreatableReplicaAssignment().brokerIds(replicas))));
+    var producer = new PlainProducer(clients, SimulatedPartition.of(cluster, topic, 0), acks);
+    producer.start();
+    return producer;
   }
 
   SimulatedCluster cluster() {

@@ -9,10 +9,15 @@ import java.util.stream.Stream;
  *
  * @param victims the nodes that have the trouble
  * @param peers for trouble of the network, the nodes at the other end
+ * @param rounds how often it happens, with a few calm seconds in between
  */
-record Hiccup(Kind kind, Nodes victims, Nodes peers, int durationMs) {
+record Hiccup(Kind kind, Nodes victims, Nodes peers, int durationMs, int rounds) {
   private static final List<Integer> DURATIONS_MS =
-      List.of(300, 800, 1_500, 2_100, 3_000, 4_000, 5_000, 8_000, 15_000);
+      List.of(300, 800, 1_500, 2_100, 3_000, 4_000, 4_800, 6_000, 8_000, 15_000);
+
+  Hiccup(Kind kind, Nodes victims, Nodes peers, int durationMs) {
+    this(kind, victims, peers, durationMs, 1);
+  }
 
   /** What happens to a victim. */
   enum Kind {
@@ -27,6 +32,8 @@ record Hiccup(Kind kind, Nodes victims, Nodes peers, int durationMs) {
     /** Its process gets too little CPU, and is paused again and again. */
     STARVATION,
     DISK_STALL,
+    /** Each sync takes 300 ms. */
+    SLOW_DISK,
     READ_ONLY_DISK
   }
 
@@ -67,7 +74,8 @@ record Hiccup(Kind kind, Nodes victims, Nodes peers, int durationMs) {
             chance,
             List.of(
                 Nodes.ALL, Nodes.ALL, Nodes.BROKERS, Nodes.CONTROLLERS, Nodes.ACTIVE_CONTROLLER)),
-        any(chance, DURATIONS_MS));
+        any(chance, DURATIONS_MS),
+        chance.chance(200) ? 3 : 1);
   }
 
   private static <T> T any(SeededRandomness chance, List<T> some) {

@@ -21,6 +21,7 @@ final class HiccupScenario {
   /** Longer than Kafka's session, so that a verdict that comes late is seen too. */
   private static final long AFTERMATH_NS = 11_000 * MS;
 
+  private static final long BETWEEN_ROUNDS_NS = 5_000 * MS;
   private static final long MAX_STARVED_NS = 3_000 * MS;
 
   private static final Set<FaultPlan.Kind> READS =
@@ -74,6 +75,31 @@ final class HiccupScenario {
     return measure(() -> suffer(hiccup));
   }
 
+  /**
+   * @param hasBacklog whether a burst over slow links leaves the victim's followers behind first
+   */
+  Effect run(Hiccup hiccup, PlainProducer plain, boolean hasBacklog) {
+    pass(2_000 * MS);
+    if (hasBacklog) {
+      ClusterNode leader = cluster.broker(victimOf(hiccup));
+      others(leader, cluster.brokers()).forEach(it -> link(leader, it).slowBy(50 * MS));
+      plain.setRate(10 * PlainProducer.RECORDS_PER_SECOND);
+      pass(2_000 * MS);
+      plain.setRate(PlainProducer.RECORDS_PER_SECOND);
+    }
+    Effect effect = run(hiccup);
+    plain.setRate(0);
+    patience.poll(plain::isIdle, () -> "A record gets no response");
+    pass(1_000 * MS);
+    return effect;
+  }
+
+  /** The first broker that a hiccup strikes, or any if it strikes only controllers. */
+  int victimOf(Hiccup hiccup) {
+    int first = hiccup.victims().in(cluster, quorum.activeController()).getFirst().id();
+    return cluster.shape().isBroker(first) ? first : 1;
+  }
+
   ClusterNode activeController() {
     return quorum.activeController();
   }
@@ -81,18 +107,25 @@ final class HiccupScenario {
   private void suffer(Hiccup hiccup) {
     List<ClusterNode> victims = hiccup.victims().in(cluster, quorum.activeController());
     List<ClusterNode> peers = hiccup.peers().in(cluster, quorum.activeController());
+    for (int left = hiccup.rounds(); left > 0; left--) {
+      sufferOnce(hiccup, victims, peers);
+      pass(left > 1 ? BETWEEN_ROUNDS_NS : AFTERMATH_NS);
+    }
+    cluster.nodes().forEach(it -> world.network().failLookUps(it.volume(), false));
+    awaitWhole();
+  }
+
+  private void sufferOnce(Hiccup hiccup, List<ClusterNode> victims, List<ClusterNode> peers) {
     LOG.info("{} begins for {}", hiccup, victims);
     victims.forEach(it -> begin(hiccup, it, victims.indexOf(it), peers));
     pass(hiccup.durationMs() * MS);
     LOG.info("The hiccup ends");
-    for (ClusterNode node : victims) {
+    for (ClusterNode node : cluster.nodes()) {
       node.volume().setHung(false);
+      node.volume().slowSyncsBy(0);
       node.setFlaws(FaultPlan.NONE);
-      links(node, peers).forEach(SimulatedLink::heal);
+      links(node, cluster.nodes()).forEach(SimulatedLink::heal);
     }
-    pass(AFTERMATH_NS);
-    cluster.nodes().forEach(it -> world.network().failLookUps(it.volume(), false));
-    awaitWhole();
   }
 
   /** Whether the preferred replicas lead again in time. */
@@ -119,6 +152,7 @@ final class HiccupScenario {
               new SeededRandomness(world.seed() + rank),
               world.nowNs() + hiccup.durationMs() * MS);
       case DISK_STALL -> node.volume().setHung(true);
+      case SLOW_DISK -> node.volume().slowSyncsBy(300 * MS);
       case READ_ONLY_DISK ->
           node.setFlaws(
               it -> READS.contains(it.kind()) ? FaultPlan.Fault.NONE : FaultPlan.Fault.FAIL);

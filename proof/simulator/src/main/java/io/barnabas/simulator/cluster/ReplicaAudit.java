@@ -39,7 +39,7 @@ record ReplicaAudit(SimulatedPartition partition, SimulatedCluster cluster) {
     }
   }
 
-  private List<SeenBatch> batchesOn(int brokerId) {
+  List<SeenBatch> batchesOn(int brokerId) {
     ClusterNode node = cluster.broker(brokerId);
     List<SeenBatch> batches = new ArrayList<>();
     for (Path directory : ClusterNode.DIRECTORIES) {

@@ -74,6 +74,36 @@ class HiccupTest {
     run.audit();
   }
 
+  /** The victim leads the partition of a producer without idempotence. */
+  @ParameterizedTest
+  @CsvSource({
+    "true, CUT, ACTIVE_CONTROLLER, 6000, 3, 1, false",
+    "true, DISK_STALL, ONE_BROKER, 2000, 1, 1, true",
+    "true, DISK_STALL, ONE_BROKER, 8000, 1, 1, true",
+    "true, DISK_STALL, ONE_BROKER, 2000, 3, -1, false",
+    "true, CUT, ONE_BROKER, 6000, 1, 1, false",
+    "false, CUT, ONE_BROKER, 6000, 1, 1, false",
+    "false, DISK_STALL, ONE_BROKER, 15000, 1, 0, false",
+    "false, SLOW_DISK, ONE_BROKER, 15000, 1, 1, false"
+  })
+  void producersLoseNothingThatKafkaKeeps(
+      boolean isCombined,
+      Kind kind,
+      Nodes victims,
+      int durationMs,
+      int rounds,
+      short acks,
+      boolean hasBacklog) {
+    var plan =
+        new HiccupSimulation.Plan(
+            new ClusterShape(3, 3, isCombined, true, 2),
+            new Hiccup(kind, victims, Nodes.ALL, durationMs, rounds),
+            acks,
+            hasBacklog);
+    assertThat(HiccupSimulation.compare(SEED + 1, plan).toString())
+        .contains("lost=0, failed=0, repeated=0];");
+  }
+
   /** With more brokers than replicas, a follower may never have connected to its new leader. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
