@@ -2,6 +2,7 @@ package io.barnabas.network;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves host names, and remembers each host's last address for the times when DNS is slow or
+ * Resolves host names, and remembers each host's last addresses for the times when DNS is slow or
  * down. Thread-safe.
  */
 final class HostAddresses {
@@ -26,7 +27,7 @@ final class HostAddresses {
   private static final long MAX_FAILING_NS = TimeUnit.HOURS.toNanos(1);
 
   private final Resolver resolver;
-  private final LinkedHashMap<String, InetAddress> known = new LinkedHashMap<>();
+  private final LinkedHashMap<String, List<InetAddress>> known = new LinkedHashMap<>();
   private final Map<String, LookUp> running = new HashMap<>();
   private final Map<String, Long> failingSinceNs = new HashMap<>();
 
@@ -36,9 +37,10 @@ final class HostAddresses {
   }
 
   /**
-   * @param isCurrent false for a remembered address, which the host may have left
+   * @param addresses the one that last accepted a connection comes first
+   * @param isCurrent false for remembered addresses, which the host may have left
    */
-  record Address(InetAddress address, boolean isCurrent) {}
+  record Found(List<InetAddress> addresses, boolean isCurrent) {}
 
   private record LookUp(long startedNs, CompletableFuture<List<InetAddress>> result) {}
 
@@ -47,17 +49,17 @@ final class HostAddresses {
   }
 
   /** Waits for DNS without limit only if no address of the host is known. */
-  Address resolve(String host) throws UnknownHostException, InterruptedException {
-    InetAddress last = lastAddress(host);
+  Found resolve(String host) throws UnknownHostException, InterruptedException {
+    List<InetAddress> last = lastAddresses(host);
     LookUp lookUp = lookUp(host);
     long waitNs = last == null ? Long.MAX_VALUE : lookUp.startedNs() + WAIT_NS - System.nanoTime();
     try {
-      return new Address(lookUp.result().get(waitNs, TimeUnit.NANOSECONDS).getFirst(), true);
+      return new Found(lookUp.result().get(waitNs, TimeUnit.NANOSECONDS), true);
     } catch (ExecutionException | TimeoutException e) {
       if (last == null) {
         throw e.getCause() instanceof UnknownHostException it ? it : new UnknownHostException(host);
       }
-      return new Address(last, false);
+      return new Found(last, false);
     }
   }
 
@@ -66,7 +68,17 @@ final class HostAddresses {
     return lookUp(host).result();
   }
 
-  private synchronized @Nullable InetAddress lastAddress(String host) {
+  /** An address has accepted a connection. */
+  synchronized void prefer(String host, InetAddress address) {
+    known.computeIfPresent(host, (name, all) -> startingWith(address, all));
+  }
+
+  private static List<InetAddress> startingWith(
+      @Nullable InetAddress first, List<InetAddress> all) {
+    return all.stream().sorted(Comparator.comparing(it -> !it.equals(first))).toList();
+  }
+
+  private synchronized @Nullable List<InetAddress> lastAddresses(String host) {
     return known.get(host);
   }
 
@@ -86,8 +98,10 @@ final class HostAddresses {
 
   private void run(String host, CompletableFuture<List<InetAddress>> result) {
     try {
-      List<InetAddress> found = List.of(resolver.resolve(host));
-      finish(host, found.getFirst());
+      List<InetAddress> last = lastAddresses(host);
+      List<InetAddress> found =
+          startingWith(last == null ? null : last.getFirst(), List.of(resolver.resolve(host)));
+      finish(host, found);
       result.complete(found);
     } catch (UnknownHostException | RuntimeException e) {
       finish(host, null);
@@ -95,7 +109,7 @@ final class HostAddresses {
     }
   }
 
-  private synchronized void finish(String host, @Nullable InetAddress found) {
+  private synchronized void finish(String host, @Nullable List<InetAddress> found) {
     running.remove(host);
     if (found != null) {
       failingSinceNs.remove(host);

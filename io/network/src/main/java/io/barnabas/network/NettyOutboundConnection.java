@@ -7,7 +7,6 @@ import io.barnabas.environment.Outbound;
 import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.OutboundConnection.AnswerHandler;
 import io.barnabas.environment.OutboundConnection.LentFrame;
-import io.barnabas.environment.Stages;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -17,13 +16,9 @@ import io.netty.util.concurrent.Future;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,15 +33,10 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
    */
   private static final int MAX_ANSWER_BYTES = 1 << 30;
 
-  private static final long LOOK_UP_AGAIN_MS = 250;
-
   /**
    * Linux's ECONNREFUSED, as Netty's native transport reports it. The words depend on the locale.
    */
   private static final String REFUSED = "error(-111)";
-
-  /** Opens when the connection is established or closed. */
-  private final CountDownLatch settled = new CountDownLatch(1);
 
   private final NettyTransport transport;
   private final Channel channel;
@@ -61,7 +51,7 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
   private boolean awaitsTurnEnd;
   private boolean staysDirect;
   private long reads;
-  private volatile boolean isAddressCurrent = true;
+  private Runnable onEstablished = () -> {};
   private @Nullable IOException reason;
 
   NettyOutboundConnection(
@@ -80,47 +70,9 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
     return reader;
   }
 
-  /** Connects, after a look-up of the host's name where there is one. */
-  void open(InetSocketAddress address, HostAddresses hosts) {
-    if (address.isUnresolved()) {
-      Thread.ofVirtual()
-          .name("connection to " + address.getHostString())
-          .start(() -> Defects.guard(() -> lookUp(address, hosts)));
-    } else {
-      siblings.shard().execute(() -> register(address));
-    }
-  }
-
-  /**
-   * Blocks, so it has a thread of its own. An address that a host has left often drops packets, so
-   * the attempt ends when the name moves on, and not only at its timeout.
-   */
-  private void lookUp(InetSocketAddress address, HostAddresses hosts) {
-    String host = address.getHostString();
-    try {
-      HostAddresses.Address found = hosts.resolve(host);
-      isAddressCurrent = found.isCurrent();
-      onShard(() -> register(new InetSocketAddress(found.address(), address.getPort())));
-      while (!settled.await(LOOK_UP_AGAIN_MS, TimeUnit.MILLISECONDS)
-          && !siblings.shard().loop().isShuttingDown()) {
-        Stages.onSuccess(hosts.current(host), all -> endIfMoved(host, found.address(), all));
-      }
-    } catch (UnknownHostException | InterruptedException e) {
-      onShard(() -> endAttempt(asIo(e)));
-    }
-  }
-
-  private void endIfMoved(String host, InetAddress tried, List<InetAddress> current) {
-    if (!current.contains(tried)) {
-      String reason = host + " no longer resolves to " + tried.getHostAddress();
-      onShard(() -> endAttempt(new UnknownHostException(reason)));
-    }
-  }
-
-  private void endAttempt(IOException cause) {
-    if (!established) {
-      end(cause);
-    }
+  void open(InetSocketAddress resolved, Runnable whenEstablished) {
+    onEstablished = whenEstablished;
+    siblings.shard().execute(() -> register(resolved));
   }
 
   private void onShard(Runnable task) {
@@ -146,13 +98,11 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
   private void onConnected(Future<? super Void> connected) {
     if (connected.isSuccess()) {
       established = true;
-      settled.countDown();
       early.forEach(this::send);
       early.clear();
+      onEstablished.run();
     } else {
-      IOException cause = asIo(connected.cause());
-      // A refusal proves a process dead only at its current address.
-      end(isAddressCurrent ? cause : new IOException(cause.getMessage() + ", and DNS has failed"));
+      end(asIo(connected.cause()));
     }
   }
 
@@ -265,7 +215,6 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
 
   /** The reader may be in use further up the stack, so its memory goes with the channel. */
   private void release() {
-    settled.countDown();
     siblings.heap().forget(waiter);
     early.forEach(FrameWriter::discard);
     early.clear();

@@ -196,6 +196,27 @@ public final class NettyTransport implements TlsCapableTransport {
       OutboundConnection.AnswerHandler handler,
       SocketLayer layer) {
     ShardConnections siblings = connections.get(shard.index());
+    if (address.isUnresolved()) {
+      var named =
+          new NamedConnection(
+              siblings.shard(),
+              address,
+              hosts,
+              handler,
+              it -> unopened(siblings, address, it, layer));
+      named.open();
+      return named;
+    }
+    NettyOutboundConnection connection = unopened(siblings, address, handler, layer);
+    connection.open(address, () -> {});
+    return connection;
+  }
+
+  NettyOutboundConnection unopened(
+      ShardConnections siblings,
+      InetSocketAddress address,
+      OutboundConnection.AnswerHandler handler,
+      SocketLayer layer) {
     Channel channel = SocketIo.best().newChannel();
     NettyOutboundConnection connection =
         new NettyOutboundConnection(this, channel, siblings, handler);
@@ -203,7 +224,6 @@ public final class NettyTransport implements TlsCapableTransport {
     channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
     channel.config().setAllocator(allocator);
     layer.connect(channel, address, connection.reader(), connection);
-    connection.open(address, hosts);
     return connection;
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -17,13 +18,13 @@ class HostAddressesTest {
 
   @Test
   void aHostKeepsItsAddressWhileLookUpsFail() throws Exception {
-    assertThat(hosts.resolve("a")).isEqualTo(new HostAddresses.Address(FIRST, true));
+    assertThat(hosts.resolve("a")).isEqualTo(new HostAddresses.Found(List.of(FIRST), true));
     dns =
         host -> {
           throw new UnknownHostException(host);
         };
 
-    assertThat(hosts.resolve("a")).isEqualTo(new HostAddresses.Address(FIRST, false));
+    assertThat(hosts.resolve("a")).isEqualTo(new HostAddresses.Found(List.of(FIRST), false));
     assertThatThrownBy(() -> hosts.resolve("b")).isInstanceOf(UnknownHostException.class);
   }
 
@@ -33,9 +34,9 @@ class HostAddressesTest {
     CompletableFuture<InetAddress[]> response = new CompletableFuture<>();
     dns = _ -> response.join();
 
-    assertThat(hosts.resolve("a")).isEqualTo(new HostAddresses.Address(FIRST, false));
+    assertThat(hosts.resolve("a")).isEqualTo(new HostAddresses.Found(List.of(FIRST), false));
     response.complete(new InetAddress[] {SECOND});
     assertThat(hosts.current("a").join()).containsExactly(SECOND);
-    assertThat(hosts.resolve("a").address()).isEqualTo(SECOND);
+    assertThat(hosts.resolve("a").addresses()).containsExactly(SECOND);
   }
 }

@@ -10,12 +10,15 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class OutboundConnectionTest {
@@ -81,6 +84,60 @@ class OutboundConnectionTest {
           InetSocketAddress.createUnresolved("127.0.0.1", port),
           connection -> connection.send(frame(8, 4)));
       assertThat(heard.take()).isEqualTo(8);
+    }
+  }
+
+  private void connectToName(TestNetwork network, HostAddresses hosts, int port) {
+    ShardConnections siblings = network.transport().connections().getLast();
+    var name = InetSocketAddress.createUnresolved("node", port);
+    siblings
+        .shard()
+        .execute(
+            () -> {
+              var connection =
+                  new NamedConnection(
+                      siblings.shard(),
+                      name,
+                      hosts,
+                      new Listener(),
+                      it -> network.transport().unopened(siblings, name, it, SocketLayer.PLAIN));
+              connection.open();
+              connection.send(frame(8, 4));
+            });
+  }
+
+  private static HostAddresses resolvingTo(String... addresses) {
+    return new HostAddresses(
+        _ -> Stream.of(addresses).map(InetAddress::ofLiteral).toArray(InetAddress[]::new));
+  }
+
+  /** A listener whose backlog is full drops packets, as a machine does that is off. */
+  @Test
+  void aNameIsReachedBehindAnAddressThatRefusesAndOneThatIsSilent() throws Exception {
+    try (TestNetwork network = TestNetwork.open(TestNetwork::echo)) {
+      int port = network.listening().address().getPort();
+      InetAddress silent = InetAddress.ofLiteral("127.0.0.3");
+      try (var _ = new ServerSocket(port, 1, silent);
+          var _ = new Socket(silent, port);
+          var _ = new Socket(silent, port)) {
+        HostAddresses hosts = resolvingTo("127.0.0.2", "127.0.0.3", "127.0.0.1");
+        connectToName(network, hosts, port);
+
+        assertThat(heard.take()).isEqualTo(8);
+        assertThat(hosts.resolve("node").addresses())
+            .first()
+            .isEqualTo(InetAddress.getLoopbackAddress());
+      }
+    }
+  }
+
+  @Test
+  void aNameWhoseAddressesAllRefuseIsRefused() throws Exception {
+    try (TestNetwork network = TestNetwork.open(TestNetwork::echo)) {
+      connectToName(
+          network, resolvingTo("127.0.0.2", "127.0.0.3"), network.listening().address().getPort());
+
+      assertThat(heard.take()).isEqualTo(ConnectException.class);
     }
   }
 
