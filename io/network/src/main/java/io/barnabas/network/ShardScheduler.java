@@ -38,6 +38,9 @@ final class ShardScheduler implements AutoCloseable {
   /** How often busy workers are checked. */
   private static final long WATCHDOG_NS = 4_000_000;
 
+  /** While workers get hardly any CPU, the watchdog would use as much as they do. */
+  private static final int STARVED_PERIODS = 8;
+
   /** After a turn has run this long, another worker takes over the waiting shards. */
   private static final long SLOW_NS = 3_500_000;
 
@@ -179,6 +182,7 @@ final class ShardScheduler implements AutoCloseable {
   private void checkWorkers() {
     long nowNs = nowNs();
     load.measure(nowNs, stalledWorkers(nowNs), !runnable.isEmpty());
+    watchdog.stretch(load.isStarved() ? STARVED_PERIODS : 1);
     boolean isNeeded;
     synchronized (this) {
       isNeeded = running > 0 && (poll == Poll.VACANT || hasWork() || deadlines.first() <= nowNs);

@@ -30,6 +30,9 @@ final class WorkerLoad {
    */
   private static final double BACKLOG_HEADROOM = 3;
 
+  /** Workers that never pause and use less of a core are waiting for one, or blocked. */
+  private static final double STARVED = 0.15;
+
   private final int workers;
   private final LongSupplier cpuNs;
   private volatile int byLoad = 1;
@@ -37,6 +40,7 @@ final class WorkerLoad {
   private volatile boolean hasPaused = true;
   private volatile long measuredNs;
   private long measuredCpuNs;
+  private boolean isStarved;
 
   /** Whether a shard was waiting for a turn at every check in this window. */
   private boolean isBacklogged;
@@ -67,11 +71,17 @@ final class WorkerLoad {
       long usedNs = cpuNs.getAsLong();
       double busyCores = (double) (usedNs - measuredCpuNs) / elapsedNs;
       byLoad = Math.clamp(wanted(busyCores), 1, workers);
+      isStarved = !hasPaused && busyCores < STARVED;
       measuredCpuNs = usedNs;
       measuredNs = nowNs;
       hasPaused = false;
       isBacklogged = true;
     }
+  }
+
+  /** Whether the workers have been busy, and made little progress. On the watchdog's thread. */
+  boolean isStarved() {
+    return isStarved && !hasPaused;
   }
 
   private long wanted(double busyCores) {

@@ -117,4 +117,17 @@ class WorkerLoadTest {
     cpuNs += (long) (busyCores * STEP_NS);
     load.measure(nowNs, 0, true);
   }
+
+  @Test
+  void busyWorkersThatGetHardlyAnyCpuAreStarvedUntilTheyPause() {
+    for (int i = 0; i < 2; i++) {
+      nowNs += STEP_NS;
+      cpuNs += STEP_NS / 20;
+      load.measure(nowNs, 0, true);
+    }
+    assertThat(load.isStarved()).isTrue();
+
+    pass(0.05);
+    assertThat(load.isStarved()).isFalse();
+  }
 }

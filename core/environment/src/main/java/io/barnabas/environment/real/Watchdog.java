@@ -27,13 +27,14 @@ public final class Watchdog implements AutoCloseable {
   private @Nullable MemorySegment memory;
 
   private int timer;
+  private int stretch = 1;
   private volatile boolean isArmed;
   private volatile boolean isClosed;
 
   /**
    * Creates a disarmed watchdog.
    *
-   * @param periodNs must be less than a second
+   * @param periodNs must be less than a second, also if stretched
    */
   public Watchdog(String name, long periodNs, Runnable action) {
     this.periodNs = periodNs;
@@ -64,8 +65,17 @@ public final class Watchdog implements AutoCloseable {
       return false;
     }
     isArmed = armed;
+    stretch = 1;
     setPeriod(armed ? periodNs : 0);
     return true;
+  }
+
+  /** Lets so many periods pass between two actions, until it is armed anew. */
+  public synchronized void stretch(int periods) {
+    if (isArmed && !isClosed && periods != stretch) {
+      stretch = periods;
+      setPeriod(periods * periodNs);
+    }
   }
 
   /** A period of 0 stops the timer. */
