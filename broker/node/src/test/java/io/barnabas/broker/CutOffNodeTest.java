@@ -6,7 +6,6 @@ import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
-import io.barnabas.protocol.message.MetadataRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -78,7 +77,7 @@ class CutOffNodeTest {
     var observed = cluster.broker(4).observed();
     assertThat(observed.whyNotCaughtUp()).isEmpty();
 
-    cut(4, 1, 2, 3);
+    cut(4, 1, 2);
     cluster.await(cluster.broker(4).metrics()::isCutOff);
     assertThat(observed.whyBroken()).contains("this node is cut off from its cluster");
     cluster.world().runFor(10 * SECOND_NS);
@@ -90,10 +89,10 @@ class CutOffNodeTest {
   }
 
   @Test
-  void aNodeThatNothingReachesIsCutOffUntilTheNetworkReturns() {
-    startCombined();
+  void aBrokerIsCutOffUntilTheNetworkReturns() {
+    startWithBrokers();
     cut(3, 1, 2);
-    assertThat(cutOffAmong(1, 2, 3)).containsExactly(3);
+    assertThat(cutOffAmong(2, 3, 4)).containsExactly(3);
 
     for (int other : List.of(1, 2)) {
       cluster.link(3, other).heal();
@@ -134,19 +133,28 @@ class CutOffNodeTest {
   }
 
   @Test
-  void theSurvivorOfTwoMachinesIsNotCutOffOnceAClientReachesIt() {
+  void theIdleSurvivorOfTwoMachinesIsNotCutOff() {
     startCombined();
-    var observed = cluster.broker(3).observed();
-    assertThat(observed.whyNotCaughtUp()).isEmpty();
     cluster.vanish(1);
     cluster.vanish(2);
-    cluster.await(cluster.broker(3).metrics()::isCutOff);
-    assertThat(observed.whyBroken()).isPresent();
 
-    cluster.connect(3).send(12, new MetadataRequest().topics(List.of()));
-    cluster.world().runFor(4 * SECOND_NS);
-
-    assertThat(observed.hasCaughtUp()).isTrue();
     assertThat(cutOffAmong(3)).isEmpty();
+  }
+
+  @Test
+  void withoutAControllerANodeProbesOnlyAFewBrokersEachSecond() {
+    startWithBrokers();
+    for (int node = 5; node <= 20; node++) {
+      String listener = "PLAINTEXT://127.0.0.1:" + (10_000 + node);
+      cluster.start(node, Map.of("process.roles", "broker", "listeners", listener));
+    }
+    cluster.kill(1);
+    cluster.world().runFor(10 * SECOND_NS);
+    long connections = cluster.world().network().acceptedConnections();
+    cluster.world().runFor(10 * SECOND_NS);
+
+    // Three nodes are monitored. Each probes three brokers, and asks them whether it is fenced.
+    assertThat(cluster.world().network().acceptedConnections() - connections)
+        .isBetween(1L, 10 * 3 * 6L);
   }
 }

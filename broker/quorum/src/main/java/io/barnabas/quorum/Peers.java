@@ -78,9 +78,6 @@ final class Peers implements NetworkChannel {
 
     /** Its machine refuses connections, or its Raft library does not run. */
     void onGone(InetSocketAddress address);
-
-    /** It was sent a fetch. */
-    void onFetch(int node, CompletionStage<?> response);
   }
 
   private record Outgoing(int node, Runnable sending) {}
@@ -136,7 +133,7 @@ final class Peers implements NetworkChannel {
                     request.correlationId(),
                     admits(it) ? it : noAnswer(api),
                     request.destination()));
-    Supplier<CompletionStage<ApiMessage>> asking = () -> ask(node, address, api, message);
+    Supplier<CompletionStage<ApiMessage>> asking = () -> ask(address, api, message);
     Runnable sending =
         () ->
             Stages.whenDone(
@@ -146,15 +143,10 @@ final class Peers implements NetworkChannel {
     return answer;
   }
 
-  private CompletionStage<ApiMessage> ask(
-      int node, InetSocketAddress address, ApiKey api, Message request) {
+  private CompletionStage<ApiMessage> ask(InetSocketAddress address, ApiKey api, Message request) {
     Way way = new Way(address, api == ApiKey.FETCH);
-    CompletionStage<Message> response =
-        channel(way).ask(request, Message.class, self.settings().requestTimeoutMs());
-    if (way.isForNews()) {
-      signs.onFetch(node, response);
-    }
-    return response
+    return channel(way)
+        .ask(request, Message.class, self.settings().requestTimeoutMs())
         .whenComplete((answer, failure) -> readSigns(address, answer, failure))
         .thenApply(
             it -> signs.isRival(address) ? noAnswer(api) : KafkaMessages.kafkaResponse(api, it));

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.IntPredicate;
 import org.apache.kafka.raft.Batch;
 import org.apache.kafka.raft.LeaderAndEpoch;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +39,8 @@ public final class QuorumStore implements SharedStore {
 
   private static final int NO_LEADER = -1;
   private static final long REOPEN_MS = 1_000;
+  private static final long STUCK_MS = 50;
+  private static final long DEAF_MS = 1_000;
 
   private final Shard home;
   private final Tasks tasks;
@@ -48,7 +49,6 @@ public final class QuorumStore implements SharedStore {
   private final QuorumSurvey survey;
   private final ClockCheck clocks;
   private final RaftStatus status;
-  private final LeaderWatch leaderWatch;
   private final OwedAnswers owed = new OwedAnswers();
   private final CompletableFuture<Void> opened = new CompletableFuture<>();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -84,13 +84,7 @@ public final class QuorumStore implements SharedStore {
     this.survey = new QuorumSurvey(home, transport, member);
     this.status = new RaftStatus(home.clock());
     this.clocks = new ClockCheck(home.clock());
-    this.leaderWatch =
-        new LeaderWatch(home, member.settings().fetchTimeoutMs(), this::suspectLeader);
     prepareLibrary();
-  }
-
-  private void suspectLeader() {
-    thread.run(_ -> node.suspectLeader());
   }
 
   private void prepareLibrary() {
@@ -249,16 +243,6 @@ public final class QuorumStore implements SharedStore {
   }
 
   @Override
-  public void giveUpEarlyOn(IntPredicate nodes) {
-    leaderWatch.watchOnly(nodes);
-  }
-
-  @Override
-  public OptionalInt silentPredecessor() {
-    return leaderWatch.silentLeader();
-  }
-
-  @Override
   public void resign() {
     if (leaderId != member.nodeId() || hasFailed || node.isOnlyVoter()) {
       return;
@@ -277,10 +261,10 @@ public final class QuorumStore implements SharedStore {
 
   @Override
   public void lookForLeader() {
-    if (isDeaf()) {
+    if (missesElections()) {
       survey.findLeader(
           found -> {
-            if (isDeaf() && found.epoch() >= epoch && leaderId != member.nodeId()) {
+            if (missesElections() && found.epoch() >= epoch && leaderId != member.nodeId()) {
               leaderId = found.leaderId();
               leader = found.leader();
               onOtherLeader.run();
@@ -289,9 +273,13 @@ public final class QuorumStore implements SharedStore {
     }
   }
 
-  /** Whether the library would miss an election. */
-  private boolean isDeaf() {
-    return opened.isDone() && (hasFailed || thread.isStuck());
+  @Override
+  public boolean isDeaf() {
+    return opened.isDone() && (isBehind || thread.stuckMs() >= DEAF_MS);
+  }
+
+  private boolean missesElections() {
+    return opened.isDone() && (hasFailed || thread.stuckMs() > STUCK_MS);
   }
 
   /** Hands leadership over, if this node has it, and ends. */
@@ -330,11 +318,6 @@ public final class QuorumStore implements SharedStore {
     @Override
     public void onLeaderResponded() {
       status.onLeaderResponded();
-    }
-
-    @Override
-    public void onFetch(int other, CompletionStage<?> response) {
-      leaderWatch.onFetch(other, response);
     }
 
     @Override
@@ -483,8 +466,5 @@ public final class QuorumStore implements SharedStore {
     leader = leaderId == member.nodeId() ? null : address.orElse(null);
     onOtherLeader.run();
     Objects.requireNonNull(listener).onLeaderChanged(leaderId, epoch);
-    if (leaderId != NO_LEADER) {
-      leaderWatch.onLeader(leaderId);
-    }
   }
 }

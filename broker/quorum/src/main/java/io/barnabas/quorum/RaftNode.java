@@ -313,7 +313,7 @@ final class RaftNode implements RaftThread.Pollable {
     int epoch = client().leaderAndEpoch().epoch();
     if (epoch != epochGivenUp) {
       epochGivenUp = epoch;
-      suspectLeader();
+      RaftAccess.hurry(client(), time.milliseconds(), member.nodeId() % TURNS * TURN_MS);
     }
   }
 
@@ -329,11 +329,6 @@ final class RaftNode implements RaftThread.Pollable {
   /** Any thread. */
   boolean isOnlyVoter() {
     return isOnlyVoter;
-  }
-
-  /** Stands for election in its turn, unless the leader answers before. */
-  void suspectLeader() {
-    RaftAccess.hurry(client(), time.milliseconds(), member.nodeId() % TURNS * TURN_MS);
   }
 
   /** Any thread. */

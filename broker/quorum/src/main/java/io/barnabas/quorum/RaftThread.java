@@ -1,5 +1,7 @@
 package io.barnabas.quorum;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
@@ -20,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * wakes it when the library wants to be polled again.
  */
 final class RaftThread {
-  private static final long STUCK_NS = 50_000_000;
   private final Shard home;
   private final Inbox inbox;
   private final Expirations expirations;
@@ -90,9 +91,9 @@ final class RaftThread {
         });
   }
 
-  /** Whether the thread has waited for its disk for a while. To be called on the home shard. */
-  boolean isStuck() {
-    return unfinished > 0 && home.clock().monotonicNs() - progressNs > STUCK_NS;
+  /** How long the thread has waited for its disk. To be called on the home shard. */
+  long stuckMs() {
+    return unfinished > 0 ? NANOSECONDS.toMillis(home.clock().monotonicNs() - progressNs) : 0;
   }
 
   /** Polls this from now on. To be called by work of this thread. */

@@ -43,24 +43,11 @@ final class DataWaiters {
     onDisarmed.accept(subscription);
   }
 
-  boolean isEmpty() {
-    return first == null;
-  }
-
   /** Fires the subscriptions. */
   void signal() {
     for (Subscription it = first; it != null; it = first) {
       unlink(it);
       it.onNews();
     }
-  }
-
-  /** When one of them last had a fetch under way; Long.MIN_VALUE if there is none. */
-  long activeNs(long nowNs) {
-    long lastNs = Long.MIN_VALUE;
-    for (Subscription it = first; it != null; it = it.next) {
-      lastNs = Math.max(lastNs, it.activeNs(nowNs));
-    }
-    return lastNs;
   }
 }

@@ -73,4 +73,9 @@ final class FollowerProgress {
   boolean isCaughtUp(long leaderEnd, long nowNs, long maxLagNs) {
     return endOffset >= leaderEnd || nowNs - caughtUpNs <= maxLagNs;
   }
+
+  /** Whether it lacks something, and has not fetched since a time. */
+  boolean lacksSilently(long leaderEnd, long sinceNs) {
+    return endOffset < leaderEnd && lastFetchNs - sinceNs <= 0;
+  }
 }

@@ -2,11 +2,13 @@ package io.barnabas.replication;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.protocol.IsrChangeReason;
 import io.barnabas.protocol.primitive.Uuid;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the controller for a leader whose in-sync set has to change (KIP-497). */
@@ -19,7 +21,12 @@ public interface InSyncChanges {
    */
   CompletionStage<Decision> propose(Shard asker, Proposal proposal);
 
-  /** Whether the controller is silent for so long that it may have elected others. */
+  /** Whether the controller is within reach, and takes a change for this reason. */
+  default boolean mayPropose(IsrChangeReason reason) {
+    return false;
+  }
+
+  /** Whether the controller has missed a heartbeat. */
   default boolean isOutOfTouch() {
     return false;
   }
@@ -34,9 +41,17 @@ public interface InSyncChanges {
     return CompletableFuture.completedStage(false);
   }
 
-  /** Whether another broker has responded to a probe since the last contact with the controller. */
-  default boolean hasResponded(int broker) {
-    return false;
+  /** Whether another broker leads a partition in a later epoch, from the best case to the worst. */
+  enum Rival {
+    NONE,
+    POSSIBLE,
+    FOUND
+  }
+
+  /** Asks some other brokers. For times without a controller. Completes on the asker's shard. */
+  default CompletionStage<Rival> findRival(
+      Shard asker, TopicPartition partition, int leaderEpoch, IntPredicate brokers) {
+    return CompletableFuture.completedStage(Rival.NONE);
   }
 
   /** Whether a write or a sync counts as slow. */
@@ -55,11 +70,6 @@ public interface InSyncChanges {
     return null;
   }
 
-  /** Whether any write of this broker was slow in the last few seconds. */
-  default boolean hasSlowWrites() {
-    return false;
-  }
-
   /** The leader has refused a request because another broker probably leads by now. */
   default void onPresumedDeposed(TopicPartition partition, int leaderEpoch) {}
 
@@ -67,9 +77,15 @@ public interface InSyncChanges {
    * A set that a leader wants.
    *
    * @param partitionEpoch of the state that the leader knows
+   * @param reason null for the changes that Kafka has
    */
   record Proposal(
-      Uuid topicId, int partition, int leaderEpoch, int partitionEpoch, List<Member> isr) {}
+      Uuid topicId,
+      int partition,
+      int leaderEpoch,
+      int partitionEpoch,
+      List<Member> isr,
+      @Nullable IsrChangeReason reason) {}
 
   /**
    * One of a set.

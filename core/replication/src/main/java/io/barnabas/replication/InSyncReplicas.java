@@ -4,6 +4,7 @@ import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Stages;
 import io.barnabas.environment.Tasks;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.IsrChangeReason;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.InSyncChanges.Decision;
@@ -28,6 +29,14 @@ import org.jspecify.annotations.Nullable;
 final class InSyncReplicas {
   private static final Backoff RETRY = Backoff.fixed(500);
 
+  /** Trouble of five seconds stays below it, although connections need time to recover. */
+  private static final long CUT_NS = 7_000_000_000L;
+
+  private static final long SILENT_NS = 2_000_000_000L;
+
+  /** After a pause of this process, or a cut from the controller, fetches need a moment to come. */
+  private static final int CUT_CHECKS = 3;
+
   private static final Comparator<Map.Entry<Integer, FollowerProgress>> MOST_COMPLETE =
       Comparator.<Map.Entry<Integer, FollowerProgress>>comparingLong(
               it -> it.getValue().endOffset())
@@ -42,6 +51,7 @@ final class InSyncReplicas {
   private final Map<Integer, FollowerProgress> followers = new TreeMap<>();
   private Assignment known;
   private int minInsyncReplicas;
+  private int stuckChecks;
   private @Nullable Proposal proposed;
 
   /**
@@ -77,13 +87,16 @@ final class InSyncReplicas {
   /** Takes over what the metadata says, if it is news. */
   void update(Assignment next) {
     if (next.partitionEpoch() > known.partitionEpoch()) {
-      // One that the controller has removed must not hold the high watermark back for the maximum
-      // lag.
-      followers.keySet().removeIf(it -> isInSync(it) && !next.isr().contains(it));
+      forgetAllBut(next.isr());
       known = next;
       proposed = null;
       noteFollowers();
     }
+  }
+
+  /** One that was removed early must not hold the high watermark back for the maximum lag. */
+  private void forgetAllBut(List<Integer> isr) {
+    followers.keySet().removeIf(it -> isInSync(it) && !isr.contains(it));
   }
 
   /** Whether there is no other replica. */
@@ -204,27 +217,9 @@ final class InSyncReplicas {
     return followers.keySet().stream();
   }
 
-  /**
-   * Whether a follower is out of the ISR for a known reason: its replica is offline, or its broker
-   * is out of service and shows no sign of having returned.
-   */
-  boolean isWrittenOff(int follower) {
-    return !counts(follower)
-        && (world.brokers().isInService(follower)
-            ? known.eligibility().isOffline(follower)
-            : !world.inSyncChanges().hasResponded(follower));
-  }
-
-  /** How many followers are neither down nor written off. For times without a controller. */
-  long mayRunCount() {
-    return followers()
-        .filter(it -> !world.inSyncChanges().seemsDown(it) && !isWrittenOff(it))
-        .count();
-  }
-
   /** Proposes the set as it is, which the controller accepts from the current leader only. */
   CompletionStage<Decision> proposeUnchanged() {
-    return world.inSyncChanges().propose(world.shard(), proposal(known.isr()));
+    return world.inSyncChanges().propose(world.shard(), proposal(known.isr(), null));
   }
 
   private static boolean names(Proposal proposal, int brokerId) {
@@ -269,7 +264,7 @@ final class InSyncReplicas {
         && mayJoin(reader.brokerId())) {
       List<Integer> larger = new ArrayList<>(known.isr());
       larger.add(reader.brokerId());
-      propose(larger);
+      propose(larger, null);
     }
   }
 
@@ -316,13 +311,54 @@ final class InSyncReplicas {
       }
     }
     if (kept.size() < known.isr().size()) {
-      propose(kept);
+      propose(kept, null);
     }
   }
 
-  private void propose(List<Integer> wanted) {
+  /**
+   * Checks for followers that hold back a commit and have stopped fetching. Asks for a set without
+   * them, unless they are all: then it is the leader that has to go.
+   */
+  boolean areAllCutOff(long ownEnd) {
+    boolean isStuck =
+        commonEnd(ownEnd) < ownEnd && world.inSyncChanges().mayPropose(IsrChangeReason.CUT);
+    stuckChecks = isStuck && !silentFor(SILENT_NS, ownEnd).isEmpty() ? stuckChecks + 1 : 0;
+    // After the maximum lag, no refused proposal may stand in the way of the usual one.
+    if (stuckChecks < CUT_CHECKS || proposed != null || !silentFor(maxLagNs(), ownEnd).isEmpty()) {
+      return false;
+    }
+    List<Integer> silent = silentFor(CUT_NS, ownEnd);
+    int rest = size() - silent.size();
+    if (!silent.isEmpty() && rest >= Math.max(2, minInsyncReplicas)) {
+      propose(
+          known.isr().stream().filter(it -> !silent.contains(it)).toList(), IsrChangeReason.CUT);
+    }
+    return !silent.isEmpty() && rest == 1 && followers.size() > 1;
+  }
+
+  /** Whether the controller is silent, and so is a follower that holds back a commit. */
+  boolean isDeserted(long ownEnd) {
+    return world.inSyncChanges().isOutOfTouch() && !silentFor(SILENT_NS, ownEnd).isEmpty();
+  }
+
+  private List<Integer> silentFor(long durationNs, long ownEnd) {
+    long sinceNs = world.shard().clock().monotonicNs() - durationNs;
+    return followers.entrySet().stream()
+        .filter(it -> isInSync(it.getKey()) && it.getValue().lacksSilently(ownEnd, sinceNs))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** What to ask for so that another replica leads. */
+  Proposal handOver(IsrChangeReason reason) {
+    boolean stays = reason == IsrChangeReason.RETURN;
+    return proposal(
+        known.isr().stream().filter(it -> stays || it != world.brokers().self()).toList(), reason);
+  }
+
+  private void propose(List<Integer> wanted, @Nullable IsrChangeReason reason) {
     Invariants.checkProposal(wanted, known);
-    Proposal proposal = proposal(wanted);
+    Proposal proposal = proposal(wanted, reason);
     proposed = proposal;
     Tasks tasks = new Tasks(world.shard()); // of this proposal, with which it ends
     Stages.watch(
@@ -334,9 +370,9 @@ final class InSyncReplicas {
             () -> submit(proposal)));
   }
 
-  private Proposal proposal(List<Integer> isr) {
+  private Proposal proposal(List<Integer> isr, @Nullable IsrChangeReason reason) {
     List<Member> members = isr.stream().map(this::member).toList();
-    return new Proposal(topicId, partition, leaderEpoch, known.partitionEpoch(), members);
+    return new Proposal(topicId, partition, leaderEpoch, known.partitionEpoch(), members, reason);
   }
 
   private Member member(int brokerId) {
@@ -360,6 +396,9 @@ final class InSyncReplicas {
         && decision.leaderEpoch() == leaderEpoch
         && decision.partitionEpoch() >= known.partitionEpoch()) {
       proposed = null;
+      if (proposal.reason() != null) {
+        forgetAllBut(decision.isr());
+      }
       known =
           new Assignment(
               known.leader(),
@@ -368,6 +407,7 @@ final class InSyncReplicas {
               known.replicas(),
               decision.isr(),
               known.eligibility());
+      noteFollowers();
       onChange.run();
     }
   }
@@ -382,11 +422,7 @@ final class InSyncReplicas {
     if (!proposal.equals(proposed)) {
       return false;
     }
-    ErrorCode error =
-        failure instanceof RefusedException refused
-            ? refused.error()
-            : ErrorCode.UNKNOWN_SERVER_ERROR;
-    switch (error) {
+    switch (errorOf(failure)) {
       case OPERATION_NOT_ATTEMPTED, INELIGIBLE_REPLICA -> proposed = null;
       case UNKNOWN_TOPIC_OR_PARTITION,
           UNKNOWN_TOPIC_ID,
@@ -399,6 +435,16 @@ final class InSyncReplicas {
       }
     }
     return false;
+  }
+
+  static ErrorCode errorOf(Throwable failure) {
+    return failure instanceof RefusedException refused
+        ? refused.error()
+        : ErrorCode.UNKNOWN_SERVER_ERROR;
+  }
+
+  int leaderEpoch() {
+    return leaderEpoch;
   }
 
   /** The leader leads no more: what is still to be answered is of no interest. */

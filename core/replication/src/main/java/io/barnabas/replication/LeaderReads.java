@@ -22,7 +22,6 @@ final class LeaderReads {
   private final EpochBounds bounds;
   private final InSyncReplicas inSync;
   private final FollowerFeed feed;
-  private final LeaderIsolation isolation;
 
   /** When each eligible follower first fetched from the lost start of this log. */
   private Map<Integer, Long> askedForStartNs = Map.of();
@@ -33,15 +32,13 @@ final class LeaderReads {
       LeaderEpoch leaderEpoch,
       EpochBounds bounds,
       InSyncReplicas inSync,
-      FollowerFeed feed,
-      LeaderIsolation isolation) {
+      FollowerFeed feed) {
     this.replica = replica;
     this.leader = leader;
     this.leaderEpoch = leaderEpoch;
     this.bounds = bounds;
     this.inSync = inSync;
     this.feed = feed;
-    this.isolation = isolation;
   }
 
   CompletionStage<ReplicaRead> read(FetchPartition wanted, Reading reading, Reader reader) {
@@ -91,10 +88,8 @@ final class LeaderReads {
 
   private CompletionStage<ReplicaRead> serve(
       FetchPartition wanted, Reading reading, Reader reader) {
-    if (reader.isFollower()) {
-      isolation.onHeard(replica.world().shard().clock().monotonicNs());
-    } else if (wanted.fetchOffset() >= replica.log().highWatermark() && isolation.isIsolated()) {
-      return CompletableFuture.failedStage(LeaderIsolation.refusal());
+    if (leader.handOver().isDone() && wanted.fetchOffset() >= replica.log().highWatermark()) {
+      return CompletableFuture.failedStage(leader.redirect());
     }
     OptionalInt nearer = nearerReplica(wanted, reader);
     if (nearer.isPresent()) {

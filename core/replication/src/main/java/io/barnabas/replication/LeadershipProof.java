@@ -3,13 +3,17 @@ package io.barnabas.replication;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
 import io.barnabas.environment.Tasks;
+import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.replication.InSyncChanges.Rival;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntPredicate;
 
 /**
  * Delays a read until it is proven that this broker was still the leader when the read arrived,
@@ -20,9 +24,9 @@ import java.util.concurrent.CompletionStage;
  *   <li>Every electable replica has sent a fetch in this leader epoch after the read arrived. A
  *       fetch's arrival time proves nothing, because it may have waited in a socket. But a follower
  *       has one fetch in flight per connection, so each fetch was sent after the previous response.
- *   <li>No controller responds, and every other replica has sent such a fetch or is found down
- *       after the read. Here replicas outside the ISR count too, because a successor may have added
- *       one and handed over to it before it stopped.
+ *   <li>No controller responds, and every electable replica has sent such a fetch or is found down
+ *       after the read. No other broker leads either, to which one of them may have handed over
+ *       before it stopped.
  *   <li>The controller has accepted an AlterPartition request sent after the read arrived.
  * </ul>
  */
@@ -35,8 +39,9 @@ final class LeadershipProof {
   private final Shard shard;
   private final InSyncChanges controller;
   private final InSyncReplicas inSync;
-  private final LeaderIsolation isolation;
+  private final TopicPartition partition;
   private final Runnable endFetchWaits;
+  private final Runnable onRivalFound;
   private final ArrayDeque<Read> reads = new ArrayDeque<>(1);
 
   /** The latest fetch of each follower. Kept only while reads are waiting. */
@@ -49,8 +54,13 @@ final class LeadershipProof {
   private long lastRead;
 
   private long lastProbedRead;
+
+  /** The last read after which no broker other than the electable replicas was found to lead. */
+  private long unrivalledAfter;
+
   private boolean isWatching;
   private boolean asksController;
+  private boolean asksFollowers;
 
   private record Read(long number, long cameNs, CompletableFuture<Void> proven) {}
 
@@ -64,23 +74,22 @@ final class LeadershipProof {
 
   LeadershipProof(
       ReplicaWorld world,
+      TopicPartition partition,
       InSyncReplicas inSync,
-      LeaderIsolation isolation,
-      Runnable endFetchWaits) {
+      Runnable endFetchWaits,
+      Runnable onRivalFound) {
+    this.onRivalFound = onRivalFound;
     this.endFetchWaits = endFetchWaits;
     this.shard = world.shard();
     this.controller = world.inSyncChanges();
     this.inSync = inSync;
-    this.isolation = isolation;
+    this.partition = partition;
   }
 
   /** Implements {@link PartitionLeader#confirmLeadership}. */
   CompletionStage<Void> await() {
     if (inSync.isAlone() || inSync.successors().findAny().isEmpty()) {
       return CompletableFuture.completedStage(null);
-    }
-    if (isolation.isIsolated()) {
-      return CompletableFuture.failedStage(LeaderIsolation.refusal());
     }
     Read read = new Read(++lastRead, shard.clock().monotonicNs(), new CompletableFuture<>());
     reads.add(read);
@@ -124,8 +133,8 @@ final class LeadershipProof {
   void settle() {
     if (!reads.isEmpty()) {
       long byFetches = inSync.successors().mapToLong(this::sentAfter).min().orElse(lastRead);
-      long withProbes = inSync.followers().mapToLong(this::confirmed).min().orElse(lastRead);
-      proveUpTo(Math.max(byFetches, withProbes));
+      long withProbes = inSync.successors().mapToLong(this::confirmed).min().orElse(lastRead);
+      proveUpTo(Math.max(byFetches, Math.min(withProbes, unrivalledAfter)));
     }
   }
 
@@ -166,20 +175,48 @@ final class LeadershipProof {
   private void probeSilentFollowers() {
     long number = lastRead;
     lastProbedRead = number;
-    for (int follower : inSync.followers().filter(it -> confirmed(it) < number).toList()) {
-      Stages.watch(
-          controller
-              .isDown(shard, follower)
-              .thenAccept(
-                  isDown -> {
-                    boolean isExcused =
-                        isDown || (!inSync.maySucceed(follower) && inSync.isWrittenOff(follower));
-                    if (isExcused && !reads.isEmpty()) {
-                      downAfter.merge(follower, number, Math::max);
-                      settle();
-                    }
-                  }));
+    List<Integer> successors = inSync.successors().toList();
+    settleIf(
+        findRival(it -> !successors.contains(it)).thenApply(Rival.NONE::equals),
+        () -> unrivalledAfter = Math.max(unrivalledAfter, number));
+    for (int follower : successors) {
+      if (confirmed(follower) < number) {
+        settleIf(
+            controller.isDown(shard, follower), () -> downAfter.merge(follower, number, Math::max));
+      }
     }
+  }
+
+  /** A leader that has lost only the controller can learn from a follower that it was replaced. */
+  void askFollowersForRival() {
+    if (!asksFollowers) {
+      asksFollowers = true;
+      Stages.runAfter(
+          findRival(inSync.followers().toList()::contains), () -> asksFollowers = false);
+    }
+  }
+
+  private CompletionStage<Rival> findRival(IntPredicate brokers) {
+    return controller
+        .findRival(shard, partition, inSync.leaderEpoch(), brokers)
+        .thenApply(
+            rival -> {
+              if (rival == Rival.FOUND) {
+                onRivalFound.run();
+              }
+              return rival;
+            });
+  }
+
+  private void settleIf(CompletionStage<Boolean> finding, Runnable note) {
+    Stages.onSuccess(
+        finding,
+        holds -> {
+          if (holds && !reads.isEmpty()) {
+            note.run();
+            settle();
+          }
+        });
   }
 
   private void watch() {
@@ -213,10 +250,6 @@ final class LeadershipProof {
   }
 
   private void onOverdue() {
-    if (isolation.isIsolated()) {
-      fail(LeaderIsolation.refusal());
-      return;
-    }
     askController();
     if (controller.isOutOfTouch() && lastProbedRead < lastRead) {
       probeSilentFollowers();

@@ -1,6 +1,7 @@
 package io.barnabas.replication;
 
 import io.barnabas.environment.Clock;
+import io.barnabas.environment.Stages;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
@@ -8,6 +9,7 @@ import io.barnabas.log.LogException;
 import io.barnabas.log.Verification;
 import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.IsrChangeReason;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.BatchRule;
 import io.barnabas.record.EndTransactionMarker;
@@ -37,7 +39,7 @@ public final class PartitionLeader implements Role {
   private final DataWaiters consumers = new DataWaiters();
   private final DataWaiters followers = new DataWaiters(this::onDisarmed);
   private final FollowerFeed feed;
-  private final LeaderIsolation isolation;
+  private final HandOver handOver;
   private final LeadershipProof proof;
   private final LeaderReads reads;
 
@@ -65,9 +67,11 @@ public final class PartitionLeader implements Role {
               advance();
             });
     inSync.setMinimum(terms.minInsyncReplicas());
-    this.isolation = new LeaderIsolation(world, inSync, followers, commits, this::onIsolated);
-    this.proof = new LeadershipProof(world, inSync, isolation, followers::signal);
-    this.reads = new LeaderReads(replica, this, leaderEpoch, bounds, inSync, feed, isolation);
+    this.handOver = new HandOver(replica, inSync, this::onDeposed);
+    this.proof =
+        new LeadershipProof(
+            world, log().topicPartition(), inSync, followers::signal, this::onDeposed);
+    this.reads = new LeaderReads(replica, this, leaderEpoch, bounds, inSync, feed);
     this.mirror = MirrorLog.update(null, replica, this);
     advance();
   }
@@ -111,13 +115,17 @@ public final class PartitionLeader implements Role {
       deletions.complete(commonStart());
     }
     proof.settle();
-    if (inSync.isBelowMinimum()
-        || !log.advanceHighWatermark(inSync.commonEnd(log.writtenOffset()))) {
-      return;
+    if (!inSync.isBelowMinimum()
+        && log.advanceHighWatermark(inSync.commonEnd(log.writtenOffset()))) {
+      onCommitted();
     }
+    handOver.onProgress();
+  }
+
+  private void onCommitted() {
     // Followers get the new high watermark with their next records, or at a recheck.
     consumers.signal();
-    commits.complete(log.highWatermark());
+    commits.complete(log().highWatermark());
     if (sendsToNearest || isFrozen) {
       // Consumers read there up to where the followers know it to be committed.
       feed.announceBounds();
@@ -188,7 +196,7 @@ public final class PartitionLeader implements Role {
    * {@link #append}, the buffer is the log's until then.
    */
   public CompletionStage<AppendResult> appendAsCoordinator(ByteBuffer batch) {
-    return append(
+    return appendNow(
         Acknowledgement.of(RequiredAcks.ALL),
         () -> log().append(batch, leaderEpoch(), AppendOrigin.COORDINATOR));
   }
@@ -213,6 +221,14 @@ public final class PartitionLeader implements Role {
 
   private CompletionStage<AppendResult> append(
       Acknowledgement acks, Supplier<CompletionStage<AppendResult>> append) {
+    CompletionStage<Void> turn = handOver.turnOf(acks.required());
+    return turn == null
+        ? appendNow(acks, append)
+        : turn.thenCompose(_ -> ended ? deposed() : appendNow(acks, append));
+  }
+
+  private CompletionStage<AppendResult> appendNow(
+      Acknowledgement acks, Supplier<CompletionStage<AppendResult>> append) {
     if (mirror != null) {
       return mirror.refuse();
     }
@@ -222,9 +238,16 @@ public final class PartitionLeader implements Role {
     }
     CompletionStage<AppendResult> written = announce(append.get());
     // Who is asked only then: a partition that was alone may have been given to others meanwhile.
-    return acks.required() != RequiredAcks.ALL
-        ? written
-        : written.thenCompose(result -> whenCommitted(result, acks));
+    return switch (acks.required()) {
+      case NONE -> written;
+      case LEADER ->
+          written.thenCompose(
+              result ->
+                  handOver.acknowledgesAlone(result.lastOffset() + 1)
+                      ? CompletableFuture.completedStage(result)
+                      : whenCommitted(result, acks));
+      case ALL -> written.thenCompose(result -> whenCommitted(result, acks));
+    };
   }
 
   /**
@@ -241,8 +264,8 @@ public final class PartitionLeader implements Role {
     if (isFrozen) {
       return new RefusedException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "this broker is shutting down");
     }
-    if (isolation.isIsolated()) {
-      return LeaderIsolation.refusal();
+    if (handOver.isDone()) {
+      return redirect();
     }
     if (replica.lacksSent(leaderEpoch())) {
       return new RefusedException(
@@ -275,8 +298,10 @@ public final class PartitionLeader implements Role {
     if (result.lastOffset() < log().highWatermark()) {
       return CompletableFuture.completedStage(result);
     }
+    if (handOver.isDone()) {
+      return deposed();
+    }
     acks.onWritten().run();
-    isolation.watchCommits();
     return commits.add(result.lastOffset() + 1, acks.timeoutMs()).thenApply(_ -> result);
   }
 
@@ -299,6 +324,9 @@ public final class PartitionLeader implements Role {
    * that this log has all that was acknowledged by then. Fails with NOT_LEADER_OR_FOLLOWER.
    */
   public CompletionStage<Void> confirmLeadership() {
+    if (handOver.isDone() && !ended) {
+      return CompletableFuture.failedStage(redirect());
+    }
     return ended ? deposed() : proof.await();
   }
 
@@ -361,9 +389,7 @@ public final class PartitionLeader implements Role {
 
   /** Credits a follower with the requests of its session that did not come here. */
   private void onDisarmed(Subscription subscription) {
-    long activeNs = subscription.activeNs(clock.monotonicNs());
-    isolation.onHeard(activeNs);
-    inSync.onIdleUntil(subscription.idleFollower, activeNs);
+    inSync.onIdleUntil(subscription.idleFollower, subscription.activeNs(clock.monotonicNs()));
   }
 
   @Override
@@ -384,34 +410,43 @@ public final class PartitionLeader implements Role {
   public void end(RuntimeException why) {
     ended = true;
     inSync.end();
-    isolation.stopWatching();
+    int successor = replica.terms().assignment().leader();
+    if (successor != Assignment.NO_LEADER && successor != replica.world().brokers().self()) {
+      handOver.onReplaced();
+    } else {
+      handOver.end();
+    }
     if (mirror != null) {
       mirror.end();
     }
     release(why);
   }
 
-  /** The controller has ended this epoch; the metadata have yet to say so. */
+  public HandOver handOver() {
+    return handOver;
+  }
+
+  /** Another broker leads; the metadata have yet to say so. */
   public void onDeposed() {
-    isolation.onDeposed();
-    signal();
-  }
-
-  /** Up to where all followers in sync have the log on disk, written here or not; 0 without any. */
-  public long followersEndOffset() {
-    return inSync.size() > 1 ? inSync.commonEnd(log().logEndOffset()) : 0;
-  }
-
-  /** Tells the waiting consumers if this leader is isolated. Else only a request finds that out. */
-  public void checkIsolation() {
-    if (!consumers.isEmpty()) {
-      isolation.isIsolated();
+    handOver.onReplaced();
+    if (!ended) {
+      release(redirect());
     }
   }
 
-  private void onIsolated() {
+  /** A broker whose disk hangs may not learn of its successor for a long time. */
+  RefusedException redirect() {
     replica.presumeDeposed();
-    consumers.signal();
+    return new RefusedException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "this broker has handed over");
+  }
+
+  /** Called every second or so. Finds out why followers have stopped fetching. */
+  public void checkFollowers() {
+    if (inSync.areAllCutOff(log().writtenOffset())) {
+      Stages.watch(handOver.begin(IsrChangeReason.CUT, false));
+    } else if (!handOver.isDone() && inSync.isDeserted(log().writtenOffset())) {
+      proof.askFollowersForRival();
+    }
   }
 
   /** Asks for another in-sync set if a follower has lacked something for too long. */

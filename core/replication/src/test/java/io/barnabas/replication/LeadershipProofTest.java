@@ -113,35 +113,6 @@ class LeadershipProofTest {
     assertThat(later).isCompleted();
   }
 
-  /** Broker 2 may have led, added broker 3 to the ISR, and handed over to it. */
-  @Test
-  void aStoppedFollowerIsProofOnlyIfTheReplicaOutsideTheIsrStillFollows() {
-    cluster.isOutOfTouch = () -> true;
-    cluster.down.add(2);
-    PartitionLeader leader = lead(1, 1, 2);
-    CompletableFuture<Void> read = read(leader);
-    cluster.passMs(1_000);
-    assertThat(read).isNotDone();
-
-    fetch(leader, 3, third);
-    fetch(leader, 3, third);
-
-    assertThat(read).isCompleted();
-  }
-
-  @Test
-  void aSuspendedReplicaIsNotExpectedToFollow() {
-    cluster.isOutOfTouch = () -> true;
-    cluster.down.add(2);
-    Eligibility suspended = new Eligibility(List.of(), List.of(3), List.of(), false);
-    CompletableFuture<Void> read =
-        read(lead(1, new Assignment(SELF, EPOCH, 1, List.of(1, 2, 3), List.of(1, 2), suspended)));
-
-    cluster.passMs(1_000);
-
-    assertThat(read).isCompleted();
-  }
-
   @Test
   void aReadWithoutProofIsRefused() {
     CompletableFuture<Void> read = read(lead(1, 1, 2, 3));
@@ -154,5 +125,22 @@ class LeadershipProofTest {
         .isInstanceOfSatisfying(
             RefusedException.class,
             refusal -> assertThat(refusal.error()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+  }
+
+  /** Broker 2 may have led, added another broker to the ISR, and handed over to it. */
+  @Test
+  void aStoppedFollowerIsProofOnlyIfNoOtherBrokerLeads() {
+    cluster.isOutOfTouch = () -> true;
+    cluster.down.add(2);
+    cluster.mayOthersLead = true;
+    PartitionLeader leader = lead(1, 1, 2);
+    CompletableFuture<Void> read = read(leader);
+    cluster.passMs(1_000);
+    assertThat(read).isNotDone();
+
+    cluster.mayOthersLead = false;
+    CompletableFuture<Void> later = read(leader);
+    cluster.passMs(1_000);
+    assertThat(List.of(read, later)).allSatisfy(it -> assertThat(it).isCompleted());
   }
 }

@@ -7,8 +7,10 @@ import io.barnabas.log.StartPoint;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.write.ShardJournal;
+import io.barnabas.protocol.IsrChangeReason;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.replication.InSyncChanges.Rival;
 import io.barnabas.simulated.SimulatedProcess;
 import io.barnabas.simulated.SimulatedWorld;
 import java.net.InetSocketAddress;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import org.assertj.core.api.Assertions;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +62,7 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
   Runnable onFollow = () -> {};
   Runnable onProposal = () -> {};
   BooleanSupplier isOutOfTouch = () -> false;
-  boolean hasSlowWrites;
+  boolean mayOthersLead;
 
   /** The replica, of which the log is open. */
   Replica open(ReplicaTerms terms) {
@@ -142,6 +145,17 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
     return CompletableFuture.completedStage(seemsDown(broker));
   }
 
+  @Override
+  public CompletionStage<Rival> findRival(
+      Shard asker, TopicPartition partition, int leaderEpoch, IntPredicate brokers) {
+    return CompletableFuture.completedStage(mayOthersLead ? Rival.POSSIBLE : Rival.NONE);
+  }
+
+  @Override
+  public boolean mayPropose(IsrChangeReason reason) {
+    return !isOutOfTouch();
+  }
+
   /** The ids in the set that was proposed last. */
   List<Integer> lastProposed() {
     return proposals.getLast().isr().stream().map(Member::brokerId).toList();
@@ -192,10 +206,5 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
   @Override
   public Mirrors mirrors() {
     return mirrors;
-  }
-
-  @Override
-  public boolean hasSlowWrites() {
-    return hasSlowWrites;
   }
 }

@@ -140,10 +140,23 @@ public final class SimulatedClient {
         () ->
             link.arrive(
                 () -> {
-                  if (forgettings() == forgettingsAtStart) {
+                  if (link.rejects()) {
+                    reset();
+                  } else if (forgettings() == forgettingsAtStart) {
                     arrival.run();
                   }
                 }));
+  }
+
+  private void reset() {
+    if (open && server != null) {
+      server.lost();
+    }
+    open = false;
+    if (!endIsKnown) {
+      endIsKnown = true;
+      handler.onClosed();
+    }
   }
 
   private int forgettings() {

@@ -12,6 +12,7 @@ import java.util.List;
 public final class SimulatedLink {
   private final List<Runnable> held = new ArrayList<>();
   private boolean isCut;
+  private boolean rejects;
   private long slowedByNs;
   private long handshakeNs;
   private int forgettings;
@@ -21,9 +22,19 @@ public final class SimulatedLink {
     isCut = true;
   }
 
+  /** A firewall responds to each packet with a reset, so new connections are refused. */
+  public void reject() {
+    rejects = true;
+  }
+
+  boolean rejects() {
+    return rejects;
+  }
+
   /** Everything arrives again, and as fast as usual. */
   public void heal() {
     isCut = false;
+    rejects = false;
     slowedByNs = 0;
     handshakeNs = 0;
     List<Runnable> arrivals = List.copyOf(held);

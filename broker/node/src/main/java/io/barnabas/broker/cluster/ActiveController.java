@@ -16,7 +16,6 @@ import io.barnabas.metadata.controller.ImageListener;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.session.BrokerProbe;
 import io.barnabas.metadata.session.BrokerSessions;
-import io.barnabas.metadata.session.FailureDetection;
 import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.metadata.store.SharedStore;
 import io.barnabas.plugin.Plugins;
@@ -132,8 +131,7 @@ public final class ActiveController implements ControllerLink {
             home,
             own,
             config.cluster().sessionTimeoutMs(),
-            new BrokerProbe(home, network.toBrokers(), config.interBrokerListener()),
-            new FailureDetection(config).shortensSessions());
+            new BrokerProbe(home, network.toBrokers(), config.interBrokerListener()));
     return new ActiveController(home, network, config, own, sessions, store);
   }
 
@@ -243,9 +241,6 @@ public final class ActiveController implements ControllerLink {
           store.leader().ifPresent(address -> followed = new Followed(store.leaderId(), address));
           leaveFormerLeader();
         });
-    if (new FailureDetection(config).shortensFetchTimeout()) {
-      store.giveUpEarlyOn(node -> FailureDetection.isFast(own.image().brokers().get(node)));
-    }
     Task impatience = tasks.timer("controller wait", this::tellThatItWaits).runIn(FIRST_WORD_MS);
     return own.open()
         .whenComplete(
@@ -259,7 +254,6 @@ public final class ActiveController implements ControllerLink {
 
   private void beginSessions() {
     sessions.begin(BrokerSessions.NONE);
-    store.silentPredecessor().ifPresent(sessions::onSilentPredecessor);
     if (followed != null) {
       sessions.onPredecessor(
           followed.node(), new BrokerProbe(home, transport).refuses(followed.address()));
@@ -349,6 +343,11 @@ public final class ActiveController implements ControllerLink {
   @Override
   public void onDiskStalled() {
     store.resign();
+  }
+
+  @Override
+  public boolean isDeaf() {
+    return store.isDeaf();
   }
 
   private static Throwable told(Throwable last) {

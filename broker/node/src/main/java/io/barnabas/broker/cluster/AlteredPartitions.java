@@ -1,13 +1,17 @@
 package io.barnabas.broker.cluster;
 
 import io.barnabas.broker.storage.SlowDisks;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.protocol.IsrChangeReason;
 import io.barnabas.replication.InSyncChanges;
+import io.barnabas.replication.InSyncChanges.Rival;
 import io.barnabas.replication.LateWrites;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Any shard may ask.
  */
 public record AlteredPartitions(
+    BrokerConfig config,
     IsrProposals proposals,
     Heartbeats heartbeats,
     StoppedPeers peers,
@@ -25,6 +30,14 @@ public record AlteredPartitions(
   @Override
   public CompletionStage<Decision> propose(Shard asker, Proposal proposal) {
     return proposals.submit(asker, proposal);
+  }
+
+  /** A lag time that the operator has set holds for followers that are cut off too. */
+  @Override
+  public boolean mayPropose(IsrChangeReason reason) {
+    return heartbeats.areReportsRead()
+        && !heartbeats.areOverdue()
+        && !(reason == IsrChangeReason.CUT && config.sets("replica.lag.time.max.ms"));
   }
 
   @Override
@@ -43,8 +56,9 @@ public record AlteredPartitions(
   }
 
   @Override
-  public boolean hasResponded(int broker) {
-    return peers.hasResponded(broker);
+  public CompletionStage<Rival> findRival(
+      Shard asker, TopicPartition partition, int leaderEpoch, IntPredicate brokers) {
+    return peers.findRival(asker, partition, leaderEpoch, brokers.and(it -> it != config.nodeId()));
   }
 
   @Override
@@ -60,10 +74,5 @@ public record AlteredPartitions(
   @Override
   public @Nullable LateWrites lateWritesOn(Shard shard) {
     return disks.get().lateWritesOn(shard);
-  }
-
-  @Override
-  public boolean hasSlowWrites() {
-    return disks.get().hasSlowWrites();
   }
 }

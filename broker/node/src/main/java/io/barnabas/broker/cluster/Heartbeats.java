@@ -1,26 +1,27 @@
 package io.barnabas.broker.cluster;
 
 import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.ClusterConfig;
 import io.barnabas.environment.Backoff;
-import io.barnabas.environment.EarlyVerdict;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
 import io.barnabas.environment.Task;
 import io.barnabas.environment.Tasks;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
+import io.barnabas.metadata.election.BrokerReport;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
-import io.barnabas.metadata.session.FailureDetection;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerHeartbeatResponse;
-import io.barnabas.protocol.primitive.RawTaggedField;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +40,13 @@ public final class Heartbeats {
   /** While something is waited for: records on their way, or leaders that are elected. */
   private static final long SOON_MS = 10;
 
-  private static final long OVERDUE_CHECK_MS = 250;
+  /** How much later than its interval a heartbeat's response may be. */
+  private static final long LATE_MS = 1_000;
+
+  private static final int HEARTBEATS_PER_SESSION = 4;
+
+  /** News don't wait for the next heartbeat, but an overload must not cause a flood of them. */
+  private static final long NEWS_PAUSE_NS = 250_000_000;
 
   /** Partitions that can't be handed over in this time have no other replica that could lead. */
   private static final long MAX_LEAVE_MS = 5_000;
@@ -50,17 +57,15 @@ public final class Heartbeats {
   private final ControllerLink controller;
   private final int nodeId;
   private final long intervalMs;
-  private final EarlyVerdict isolation;
-  private final Supplier<List<RawTaggedField>> reports;
+  private final Broker broker;
   private final boolean isLocal;
   private final CompletableFuture<Void> inService = new CompletableFuture<>();
   private final CompletableFuture<Void> left = new CompletableFuture<>();
   private volatile long epoch = -1;
   private volatile long takenNs;
-  private volatile boolean isOverdue;
-  private long checkDueNs;
+  private volatile boolean areReportsRead;
+  private long nextNewsNs;
   private long soonMs = SOON_MS;
-  private Runnable onContact = () -> {};
   private Supplier<List<Uuid>> failedDirectories = List::of;
 
   /** Null until one is cordoned: other values make a record that Kafka before 4.3 cannot read. */
@@ -70,20 +75,31 @@ public final class Heartbeats {
   private boolean isFailing;
   private boolean isReplaced;
 
-  public Heartbeats(
-      Shard home,
-      ControllerLink controller,
-      BrokerConfig config,
-      Supplier<List<RawTaggedField>> reports) {
+  /** What heartbeats say of their broker, and what the controller may ask of it. */
+  public interface Broker {
+    BrokerReport report();
+
+    /** Whether it can't serve new partitions, and should be fenced. */
+    boolean hasGivenUp();
+
+    /** Hands over to these brokers wherever they are the preferred replica. */
+    void returnLeadership(Set<Integer> brokers);
+  }
+
+  public Heartbeats(Shard home, ControllerLink controller, BrokerConfig config, Broker broker) {
     this.home = home;
     this.controller = controller;
     this.nodeId = config.nodeId();
-    FailureDetection detection = new FailureDetection(config);
-    this.intervalMs = detection.heartbeatIntervalMs();
-    this.isolation =
-        new EarlyVerdict(
-            home.clock(), detection.ownSessionMs(), config.cluster().sessionTimeoutMs());
-    this.reports = reports;
+    ClusterConfig cluster = config.cluster();
+    this.intervalMs =
+        config.sets("broker.heartbeat.interval.ms")
+            ? cluster.heartbeatIntervalMs()
+            : Math.clamp(
+                cluster.sessionTimeoutMs() / HEARTBEATS_PER_SESSION,
+                1,
+                cluster.heartbeatIntervalMs());
+    this.broker = broker;
+    this.nextNewsNs = home.clock().monotonicNs();
     this.isLocal = config.cluster().isAlone();
     this.tasks = new Tasks(home);
     this.beats =
@@ -142,50 +158,22 @@ public final class Heartbeats {
     return takenNs;
   }
 
-  /** Whether the controller has taken none for so long that it may have acted. Any thread. */
+  /** Whether the controller has missed one. Any thread. */
   boolean areOverdue() {
-    return isOverdue;
+    return silenceMs() > intervalMs + LATE_MS;
   }
 
-  /**
-   * Begins to check whether the heartbeats are overdue.
-   *
-   * @param whileOverdue runs at each check that finds them so
-   * @param onEnd runs when the controller takes one again
-   */
-  public void watch(Runnable whileOverdue, Runnable onEnd) {
-    onContact = onEnd;
-    checkDueNs = home.clock().monotonicNs();
-    tasks
-        .loop(
-            "isolation check",
-            Backoff.fixed(OVERDUE_CHECK_MS),
-            () -> CompletableFuture.completedStage(check(whileOverdue)))
-        .runIn(0);
+  /** Whether the controller reads the reports, unlike Kafka's. Any thread. */
+  boolean areReportsRead() {
+    return areReportsRead;
   }
 
-  /** Returns the pause before the next check. */
-  private long check(Runnable whileOverdue) {
+  /** The report has changed. */
+  public void onNews() {
     long nowNs = home.clock().monotonicNs();
-    if (TimeUnit.NANOSECONDS.toMillis(nowNs - checkDueNs) >= EarlyVerdict.LATE_JUDGE_MS) {
-      isolation.onJudgeInDoubt();
-    }
-    long leftMs = isolation.timeoutMs() - silenceMs();
-    long pauseMs = leftMs < 0 ? OVERDUE_CHECK_MS : Math.min(leftMs + 1, OVERDUE_CHECK_MS);
-    checkDueNs = nowNs + TimeUnit.MILLISECONDS.toNanos(pauseMs);
-    if (leftMs < 0) {
-      isOverdue = true;
-      whileOverdue.run();
-    }
-    return pauseMs;
-  }
-
-  private void onTaken(long contactNs) {
-    isolation.onRecovery(TimeUnit.NANOSECONDS.toMillis(contactNs - takenNs));
-    takenNs = contactNs;
-    if (isOverdue && silenceMs() <= isolation.timeoutMs()) {
-      isOverdue = false;
-      onContact.run();
+    if (inService.isDone() && !isLocal) {
+      beats.runWithin(Math.max(0, TimeUnit.NANOSECONDS.toMillis(nextNewsNs - nowNs)));
+      nextNewsNs = nowNs - nextNewsNs < 0 ? nextNewsNs : nowNs + NEWS_PAUSE_NS;
     }
   }
 
@@ -194,17 +182,25 @@ public final class Heartbeats {
     return isLocal ? 0 : TimeUnit.NANOSECONDS.toMillis(home.clock().monotonicNs() - takenNs);
   }
 
-  /** Hands over what this broker leads; completes when others lead it, or nobody can. */
-  public CompletionStage<Void> leave() {
+  /**
+   * Hands over what this broker leads; completes when others lead it, or nobody can.
+   *
+   * @param preparation runs first, unless no controller could take the partitions anyway
+   */
+  public CompletionStage<Void> leave(Supplier<CompletionStage<Void>> preparation) {
     boolean isAlone = controller.image().brokers().size() < 2;
     if (isAlone || !inService.isDone()) {
       end();
     } else {
-      isLeaving = true;
-      tasks.timer("controlled shutdown", this::end).runIn(MAX_LEAVE_MS);
-      beats.runNow();
+      Stages.runAfter(areOverdue() ? Stages.done() : Stages.attempt(preparation), this::askToLeave);
     }
     return left;
+  }
+
+  private void askToLeave() {
+    isLeaving = true;
+    tasks.timer("controlled shutdown", this::end).runIn(MAX_LEAVE_MS);
+    beats.runNow();
   }
 
   public void end() {
@@ -221,7 +217,8 @@ public final class Heartbeats {
             .offlineLogDirs(failedDirectories.get())
             .cordonedLogDirs(cordoned)
             .wantShutDown(isLeaving)
-            .unknownTaggedFields(reports.get());
+            .wantFence(broker.hasGivenUp())
+            .unknownTaggedFields(List.of(broker.report().field()));
     return controller
         .submit(new Command.BrokerHeartbeat(request))
         .thenApply(answer -> onAnswer(request, answer))
@@ -238,13 +235,16 @@ public final class Heartbeats {
       throw new RefusedException(
           Objects.requireNonNullElse(error, ErrorCode.UNKNOWN_SERVER_ERROR), String.valueOf(error));
     }
-    onTaken(
+    takenNs =
         controller instanceof ActiveController active
             ? active.contactNs()
-            : home.clock().monotonicNs());
+            : home.clock().monotonicNs();
+    Optional<Set<Integer>> returns = BrokerReport.returnsIn(answer);
+    areReportsRead = returns.isPresent();
+    returns.filter(it -> !it.isEmpty()).ifPresent(broker::returnLeadership);
     if (answer.shouldShutDown()) {
       end();
-    } else if (isLeaving || !isSeenInService()) {
+    } else if (isLeaving || !(isSeenInService() || request.wantFence())) {
       // A controller that is slow to act is not helped by more requests.
       long pauseMs = soonMs;
       soonMs = Math.min(soonMs + SOON_MS, intervalMs);

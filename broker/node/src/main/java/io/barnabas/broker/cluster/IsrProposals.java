@@ -4,6 +4,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.IsrChangeReason;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.AlterPartitionRequest;
 import io.barnabas.protocol.message.AlterPartitionRequest.BrokerState;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /**
  * Sends the leaders' ISR changes to the controller, one AlterPartition request at a time. Each
@@ -54,10 +56,11 @@ public final class IsrProposals {
   /** Completes on the asker's shard, which may be any. */
   CompletionStage<Decision> submit(Shard asker, Proposal proposal) {
     return Stages.askLater(asker, home, () -> add(proposal))
-        .whenComplete((_, failure) -> failures.add(failure == null ? 0 : 1));
+        .whenComplete(
+            (_, failure) -> failures.add(failure == null || proposal.reason() != null ? 0 : 1));
   }
 
-  /** How many proposals have failed. Any thread. */
+  /** How many proposals of the kinds that Kafka has have failed. Any thread. */
   public long failures() {
     return failures.sum();
   }
@@ -119,6 +122,8 @@ public final class IsrProposals {
         .partitionIndex(proposal.partition())
         .leaderEpoch(proposal.leaderEpoch())
         .partitionEpoch(proposal.partitionEpoch())
+        .unknownTaggedFields(
+            Stream.ofNullable(proposal.reason()).map(IsrChangeReason::field).toList())
         .newIsrWithEpochs(
             proposal.isr().stream()
                 .map(it -> new BrokerState().brokerId(it.brokerId()).brokerEpoch(it.brokerEpoch()))

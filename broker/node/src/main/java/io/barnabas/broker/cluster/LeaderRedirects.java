@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Redirects clients from an isolated leader that rejects their requests but does not know its
+ * Redirects clients from a former leader that rejects their requests, but whose metadata lack its
  * successor. Clients request metadata over their existing connections, so they would never learn of
  * the election. Advertising the likely successor as leader makes them connect there and learn the
  * higher leader epoch. Thread-safe.
@@ -48,14 +48,6 @@ public final class LeaderRedirects {
     } else if (nowNs - last.sinceNs() > REFERRAL_NS + PAUSE_NS) {
       referrals.put(partition, new Referral(leaderEpoch, nowNs, last.round() + 1));
     }
-  }
-
-  /**
-   * Cancels all referrals, because a broker that they may name is down. Leaders that are still
-   * isolated start new referrals.
-   */
-  public void withdraw() {
-    referrals.clear();
   }
 
   /** Removes expired referrals. */

@@ -1,15 +1,24 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
+import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.session.BrokerProbe;
+import io.barnabas.protocol.message.MetadataRequest;
+import io.barnabas.protocol.message.MetadataResponse;
+import io.barnabas.replication.InSyncChanges.Rival;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +38,7 @@ public final class StoppedPeers {
   private final Heartbeats heartbeats;
   private final Supplier<ClusterImage> image;
   private final BrokerProbe probe;
-  private final Runnable onStopped;
+  private final OtherBrokers others;
   private final Map<Integer, Finding> findings = new ConcurrentHashMap<>();
   private final Map<Integer, Long> refreshedNs = new ConcurrentHashMap<>();
 
@@ -45,18 +54,17 @@ public final class StoppedPeers {
    */
   private record Finding(boolean isDown, boolean hasResponded, long contactNs) {}
 
-  /** {@code onStopped} runs on the home shard when a broker is first found to be down. */
   public StoppedPeers(
       Shard home,
       Heartbeats heartbeats,
       Supplier<ClusterImage> image,
       BrokerProbe probe,
-      Runnable onStopped) {
+      OtherBrokers others) {
     this.home = home;
     this.heartbeats = heartbeats;
     this.image = image;
     this.probe = probe;
-    this.onStopped = onStopped;
+    this.others = others;
   }
 
   /** Returns the last known state, and refreshes it in the background if it is stale. */
@@ -75,8 +83,56 @@ public final class StoppedPeers {
     return Stages.askLater(asker, home, () -> nextProbe(broker));
   }
 
+  /** Asks some brokers whether they know of a later leader epoch. */
+  CompletionStage<Rival> findRival(
+      Shard asker, TopicPartition partition, int leaderEpoch, IntPredicate brokers) {
+    List<BrokerRegistration> asked =
+        image.get().brokers().values().stream().filter(it -> brokers.test(it.id())).toList();
+    return Stages.askLater(
+            asker, home, () -> Stages.gather(asked, it -> findRival(it, partition, leaderEpoch)))
+        .thenApply(all -> all.stream().max(Comparator.naturalOrder()).orElse(Rival.NONE));
+  }
+
+  /** A silent broker that was out of service before counts as switched off. */
+  private CompletionStage<Rival> findRival(
+      BrokerRegistration broker, TopicPartition partition, int leaderEpoch) {
+    return nextProbe(broker.id())
+        .thenCompose(
+            isDown ->
+                isDown || !hasResponded(broker.id())
+                    ? CompletableFuture.completedStage(
+                        isDown || !broker.isInService() ? Rival.NONE : Rival.POSSIBLE)
+                    : askForEpoch(broker.id(), partition, leaderEpoch));
+  }
+
+  private CompletionStage<Rival> askForEpoch(
+      int broker, TopicPartition partition, int leaderEpoch) {
+    PartitionImage known =
+        image.get().topics().findPartition(partition.topic(), partition.partition());
+    int leader = known == null ? PartitionImage.NO_LEADER : known.leader();
+    MetadataRequest request =
+        new MetadataRequest()
+            .allowAutoTopicCreation(false)
+            .topics(List.of(new MetadataRequest.MetadataRequestTopic().name(partition.topic())));
+    return others
+        .ask(home, broker, request, MetadataResponse.class)
+        .thenApply(
+            response ->
+                response.topics().stream()
+                    .flatMap(it -> it.partitions().stream())
+                    .anyMatch(
+                        it ->
+                            it.partitionIndex() == partition.partition()
+                                && it.leaderEpoch() > leaderEpoch
+                                && it.leaderId() != leader))
+        .handle(
+            Stages.outcome(
+                (isLater, failure) ->
+                    failure != null ? Rival.POSSIBLE : isLater ? Rival.FOUND : Rival.NONE));
+  }
+
   /** Whether the broker has responded to a probe since the last contact with the controller. */
-  boolean hasResponded(int broker) {
+  private boolean hasResponded(int broker) {
     Finding last = validFinding(broker);
     return last != null && last.hasResponded();
   }
@@ -118,9 +174,6 @@ public final class StoppedPeers {
         };
     boolean hasResponded = result == BrokerProbe.Result.ALIVE || hasResponded(broker);
     findings.put(broker, new Finding(isDown, hasResponded, heartbeats.contactNs()));
-    if (isDown && !wasDown) {
-      onStopped.run();
-    }
     return isDown;
   }
 }

@@ -153,7 +153,7 @@ public final class InnerView implements ObservedBroker, ObservedNode {
     return why;
   }
 
-  /** The latch holds while no controller responds, for a survivor that only seemed cut off. */
+  /** The latch holds until a controller responds, and the replicas are in sync. */
   @Override
   public boolean hasCaughtUp() {
     if (wasCutOff && metrics.reachesController()) {

@@ -49,7 +49,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -174,17 +173,9 @@ public final class BrokerMetrics {
         .home()
         .execute(
             () -> {
-              contact.start(tasks, toBrokers, this::countFrames);
+              contact.start(tasks, toBrokers);
               tasks.every("defect dating", DATING_MS, ProcessTasks::defects);
             });
-  }
-
-  private CompletionStage<Long> countFrames() {
-    CompletionStage<Long> sum = CompletableFuture.completedStage(0L);
-    for (ShardMetrics shard : shards) {
-      sum = sum.thenCombine(shard.countFrames(member.home()), Long::sum);
-    }
-    return sum;
   }
 
   /** A node that shuts down does not miss the controller. Any thread. */

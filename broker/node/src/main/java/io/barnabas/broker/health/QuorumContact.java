@@ -9,17 +9,14 @@ import io.barnabas.environment.Tasks;
 import io.barnabas.environment.Transport;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.session.BrokerProbe;
-import io.barnabas.metadata.session.BrokerProbe.Result;
 import io.barnabas.quorum.QuorumStore;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,9 +29,16 @@ final class QuorumContact {
   private static final Logger log = LoggerFactory.getLogger(QuorumContact.class);
   private static final long CHECK_MS = 1_000;
 
+  /**
+   * Brokers take turns, so that the probes of all nodes don't grow with the square of their number.
+   */
+  private static final int PROBES_PER_CHECK = 3;
+
   private final BrokerConfig config;
   private final ClusterMember member;
   private final Shard home;
+  private final Set<Integer> silent = new TreeSet<>();
+  private int turn;
   private long leadingNs;
   private volatile Status status = Status.IN_CONTACT;
   private volatile boolean isCutOff;
@@ -66,10 +70,10 @@ final class QuorumContact {
     return isCutOff;
   }
 
-  void start(Tasks tasks, Transport toBrokers, Supplier<CompletionStage<Long>> requests) {
+  void start(Tasks tasks, Transport toBrokers) {
     if (!config.cluster().isAlone()) {
       BrokerProbe probe = new BrokerProbe(home, toBrokers, config.interBrokerListener());
-      CutOffCheck cutOff = new CutOffCheck(config, home, toBrokers, requests);
+      CutOffCheck cutOff = new CutOffCheck(config, home, toBrokers);
       tasks
           .repeat("controller contact check", CHECK_MS, () -> check(tasks, probe, cutOff))
           .runNow();
@@ -108,29 +112,38 @@ final class QuorumContact {
 
   private CompletionStage<Void> check(Tasks tasks, BrokerProbe probe, CutOffCheck cutOff) {
     if (!isLost()) {
-      cutOff.onControllerContact();
+      silent.clear();
       isCutOff = false;
       publish(Status.IN_CONTACT);
       return Stages.done();
     }
-    Map<BrokerRegistration, Result> peers = new LinkedHashMap<>();
-    List<BrokerRegistration> probed =
+    List<BrokerRegistration> peers =
         member.controller().image().brokers().values().stream()
             .filter(it -> !it.isFenced() && it.id() != config.nodeId())
             .toList();
-    return Stages.all(probed, it -> probe.probe(it).thenAccept(result -> peers.put(it, result)))
+    List<BrokerRegistration> probed =
+        Stream.generate(() -> peers.get(Math.floorMod(config.nodeId() + turn++, peers.size())))
+            .limit(Math.min(PROBES_PER_CHECK, peers.size()))
+            .toList();
+    return Stages.all(
+            probed, it -> probe.responds(it).thenAccept(responds -> note(it.id(), responds)))
         .thenCompose(
             _ -> {
-              Set<Integer> silent = new TreeSet<>();
-              probed.stream()
-                  .filter(it -> peers.get(it) != Result.ALIVE)
-                  .forEach(it -> silent.add(it.id()));
               if (!tasks.isClosed() && isLost()) {
-                publish(new Status(false, Collections.unmodifiableSet(silent)));
+                publish(new Status(false, Collections.unmodifiableSet(new TreeSet<>(silent))));
               }
-              return cutOff.isCutOff(peers);
+              return cutOff.isCutOff(
+                  probed.stream().filter(it -> !silent.contains(it.id())).toList());
             })
         .thenAccept(verdict -> isCutOff = verdict && hasSessionExpired());
+  }
+
+  private void note(int broker, boolean responds) {
+    if (responds) {
+      silent.remove(broker);
+    } else {
+      silent.add(broker);
+    }
   }
 
   private void publish(Status next) {

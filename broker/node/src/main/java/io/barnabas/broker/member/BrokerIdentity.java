@@ -17,7 +17,6 @@ import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
-import io.barnabas.metadata.session.FailureDetection;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
@@ -190,8 +189,7 @@ final class BrokerIdentity {
                 : List.<FeatureRange>of(),
             FileRules.reserveDeviceNames()
                 ? List.of(FeatureRange.reservedFileNames())
-                : List.<FeatureRange>of(),
-            new FailureDetection(config).features())
+                : List.<FeatureRange>of())
         .flatMap(List::stream)
         .map(
             it ->

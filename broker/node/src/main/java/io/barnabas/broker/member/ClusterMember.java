@@ -16,7 +16,6 @@ import io.barnabas.broker.feature.NodeFeatures;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.broker.peer.PeerAddresses;
-import io.barnabas.broker.peer.SilentPeers;
 import io.barnabas.broker.storage.AbsentDirectories;
 import io.barnabas.broker.storage.DirectoryReports;
 import io.barnabas.broker.storage.GivenPartitions;
@@ -42,7 +41,6 @@ import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.session.BrokerProbe;
 import io.barnabas.metadata.store.LocalMetadataStore;
-import io.barnabas.protocol.primitive.RawTaggedField;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.quorum.QuorumMember;
 import io.barnabas.replication.InSyncChanges;
@@ -56,7 +54,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,7 +76,7 @@ public final class ClusterMember {
   private final ControllerLink controller;
   private final ControllerClient client;
   private final Heartbeats heartbeats;
-  private final SilentPeers silentPeers;
+  private final Leaderships leaderships;
   private final LocalPartitions local;
   private final NodeFeatures features = new NodeFeatures();
   private final DirectoryReports directories;
@@ -122,15 +119,15 @@ public final class ClusterMember {
     this.logDirs = logDirs;
     this.controller = controller(config, home, network, logDirs, address);
     BrokerProbe probe = new BrokerProbe(home, network.toBrokers(), config.interBrokerListener());
-    this.silentPeers = new SilentPeers(home, config, controller::image, probe);
-    this.heartbeats = new Heartbeats(home, controller, config, this::reports);
+    this.leaderships = new Leaderships(config, this);
+    this.heartbeats = new Heartbeats(home, controller, config, leaderships);
     this.client = new ControllerClient(home, controller);
     this.proposals = new IsrProposals(home, config.nodeId(), heartbeats, client);
-    StoppedPeers peers =
-        new StoppedPeers(
-            home, heartbeats, () -> image().get(), probe, client.referrals()::withdraw);
+    OtherBrokers others =
+        new OtherBrokers(config, List.of(home), network.toBrokers(), () -> image().get());
+    StoppedPeers peers = new StoppedPeers(home, heartbeats, () -> image().get(), probe, others);
     InSyncChanges inSyncChanges =
-        new AlteredPartitions(proposals, heartbeats, peers, client, this::slowDisks);
+        new AlteredPartitions(config, proposals, heartbeats, peers, client, this::slowDisks);
     this.local =
         new LocalPartitions(
             config,
@@ -139,7 +136,7 @@ public final class ClusterMember {
             logDirs,
             inSyncChanges,
             _ -> heartbeats.epoch(),
-            silentPeers::onFetcherNews);
+            this::onFetcherNews);
     this.absent =
         new AbsentDirectories(
             home,
@@ -157,16 +154,19 @@ public final class ClusterMember {
             logDirs,
             local.logDirWatch(),
             local.partitions(),
-            local.image());
+            controller);
     directories.include(slowDisks);
   }
 
-  /** What the controller needs for its early verdicts. */
-  private List<RawTaggedField> reports() {
-    return Stream.of(
-            silentPeers.field(), partitions().leaderAcked().field(home.clock().monotonicNs()))
-        .flatMap(Optional::stream)
-        .toList();
+  /** The controller waits for the followers' word before it takes a leader for dead. Any shard. */
+  private void onFetcherNews(int leader, boolean isReachable) {
+    home.execute(
+        () -> {
+          leaderships.onFetcherNews(leader, isReachable);
+          if (!isReachable) {
+            heartbeats.onNews();
+          }
+        });
   }
 
   private static ControllerLink controller(
@@ -356,7 +356,6 @@ public final class ClusterMember {
             epoch -> {
               if (!config.cluster().isAlone()) {
                 directories.start(epoch, () -> identity.describe(advertised, run));
-                heartbeats.watch(local.partitions()::checkIsolation, client.referrals()::withdraw);
               }
               return heartbeats.start(epoch, directories::failed);
             })
@@ -375,13 +374,10 @@ public final class ClusterMember {
 
   /** Hands over what this broker leads, before it closes; completes when others lead it. */
   public CompletionStage<Void> leave() {
-    return features.leave(heartbeats::leave);
+    return features.leave(() -> heartbeats.leave(leaderships::prepareStop));
   }
 
-  /**
-   * Whether no controller has accepted one for {@code broker.session.timeout.ms}. Not the short
-   * session: a slow controller answers later than that, and fences nobody meanwhile.
-   */
+  /** Whether no controller has accepted one for {@code broker.session.timeout.ms}. */
   public boolean areHeartbeatsOverdue() {
     return heartbeats.silenceMs() > config.cluster().sessionTimeoutMs();
   }
@@ -448,7 +444,6 @@ public final class ClusterMember {
   public CompletionStage<Void> stop() {
     features.stop();
     heartbeats.end();
-    silentPeers.close();
     directories.close();
     slowDisks.close();
     return absent.close().thenCompose(_ -> closeDirectories());

@@ -20,7 +20,6 @@ public record CountedListener(
     return new FrameHandler() {
       @Override
       public void onFrame(Exchange exchange) {
-        ofShard.onFrame();
         handler.onFrame(exchange);
       }
 

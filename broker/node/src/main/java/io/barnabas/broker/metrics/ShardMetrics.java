@@ -2,7 +2,6 @@ package io.barnabas.broker.metrics;
 
 import io.barnabas.broker.partition.ReplicatedBytes;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Stages;
 import io.barnabas.observability.status.RequestFigures;
 import io.barnabas.observability.status.Traffic;
 import io.barnabas.protocol.ApiKey;
@@ -15,8 +14,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +35,6 @@ public final class ShardMetrics {
   private final Map<ApiKey, ErrorCounts> errors = new EnumMap<>(ApiKey.class);
   private final Map<String, ConnectionCounts> listeners = new HashMap<>();
   private long queuedRequests;
-  private long frames;
   private ShardMetrics appends = this;
   private @Nullable FetchSessions fetchSessions;
 
@@ -84,15 +80,6 @@ public final class ShardMetrics {
   /** Reports these sessions, which are the shard's, from now on. */
   public void watch(FetchSessions sessions) {
     fetchSessions = sessions;
-  }
-
-  void onFrame() {
-    frames++;
-  }
-
-  /** Completes on the asker's shard with the number of frames that came from the network. */
-  public CompletionStage<Long> countFrames(Shard asker) {
-    return Stages.ask(asker, shard, () -> CompletableFuture.completedStage(frames));
   }
 
   ConnectionCounts connectionsOf(String listener) {

@@ -9,6 +9,7 @@ import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.metadata.image.CoordinatorTopics;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.IsrChangeReason;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.FutureReplica;
 import io.barnabas.replication.PartitionLeader;
@@ -180,27 +181,37 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
   void check(boolean hangs) {
     isHung = hangs;
     life.check(hangs);
+    if (hasPeers) {
+      leader().ifPresent(PartitionLeader::checkFollowers);
+    }
   }
 
   boolean isHung() {
     return isHung;
   }
 
-  /**
-   * Sends the clients away at once, those too whose writes wait for the disk. A batch that all
-   * remaining replicas have is acknowledged, because a retry could duplicate it.
-   *
-   * @param isSpared whether the ISR has its minimum without this replica, which is then not
-   *     eligible
-   */
-  void onDeposed(int leaderEpoch, boolean isSpared) {
+  /** Sends the clients away at once, those too whose writes wait for the disk. */
+  void onDeposed(int leaderEpoch) {
     leader()
         .filter(it -> it.leaderEpoch() == leaderEpoch)
         .ifPresent(
             it -> {
               it.onDeposed();
-              writes.abandon(this, isSpared ? it.followersEndOffset() : 0);
+              writes.abandon(this, 0);
             });
+  }
+
+  /**
+   * A batch that waits for the disk and that all successors have is acknowledged, because a retry
+   * could duplicate it.
+   */
+  void handOver(IsrChangeReason reason, boolean drains) {
+    leader()
+        .ifPresent(
+            it ->
+                Stages.onSuccess(
+                    it.handOver().begin(reason, drains),
+                    safeEnd -> safeEnd.ifPresent(offset -> writes.abandon(this, offset))));
   }
 
   /** Whether producers are to look for another leader. */

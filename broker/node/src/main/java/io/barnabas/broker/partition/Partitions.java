@@ -4,8 +4,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.partition.Scrubber;
-import io.barnabas.metadata.session.LeaderAckedTopics;
-import io.barnabas.replication.PartitionLeader;
+import io.barnabas.protocol.IsrChangeReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +23,6 @@ public final class Partitions {
   private final AppendAllowances rooms = new AppendAllowances();
   private final ReplicaFaults faults = new ReplicaFaults();
   private final OfflinePartitions offline = new OfflinePartitions();
-  private final LeaderAckedTopics leaderAcked = new LeaderAckedTopics();
 
   public Partitions(List<ShardPartitions> shards) {
     this.shards = List.copyOf(shards);
@@ -39,10 +37,6 @@ public final class Partitions {
 
   public ReplicaFaults faults() {
     return faults;
-  }
-
-  public LeaderAckedTopics leaderAcked() {
-    return leaderAcked;
   }
 
   /** The partitions that can't be had. */
@@ -87,10 +81,13 @@ public final class Partitions {
   }
 
   /** The controller has ended a leader epoch; the metadata have yet to say so. */
-  public void onDeposed(TopicPartition partition, int leaderEpoch, boolean isSpared) {
-    order(
-        partition,
-        owner -> owner.hosted(partition).ifPresent(it -> it.onDeposed(leaderEpoch, isSpared)));
+  public void onDeposed(TopicPartition partition, int leaderEpoch) {
+    order(partition, owner -> owner.hosted(partition).ifPresent(it -> it.onDeposed(leaderEpoch)));
+  }
+
+  /** See {@link io.barnabas.replication.HandOver#begin}. */
+  public void handOver(TopicPartition partition, IsrChangeReason reason, boolean drains) {
+    order(partition, owner -> owner.hosted(partition).ifPresent(it -> it.handOver(reason, drains)));
   }
 
   /** Gives a partition's shard an order, behind what the caller gave it before. */
@@ -101,11 +98,6 @@ public final class Partitions {
 
   public boolean hasSeveralDirectories(Shard asker) {
     return shards.get(asker.index()).directoryCount() > 1;
-  }
-
-  /** While the controller is silent: has leaders that are isolated tell their waiting consumers. */
-  public void checkIsolation() {
-    orderAll(owner -> owner.leaders().forEach(PartitionLeader::checkIsolation));
   }
 
   /** All shards, in the order of their indexes. */

@@ -216,9 +216,6 @@ public final class Produce {
           "A batch for %s exceeds max.broker.message.bytes=%d. Send smaller batches, or give the broker a larger heap, from which that limit follows unless it is set."
               .formatted(topic.name(), maxBatchBytes));
     }
-    if (acks != RequiredAcks.ALL) {
-      partitions.leaderAcked().add(topic.name());
-    }
     try {
       ByteBuffer batches = batchesOf(data);
       TopicPartition partition = new TopicPartition(topic.name(), data.index());

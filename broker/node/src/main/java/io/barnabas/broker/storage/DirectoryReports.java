@@ -12,6 +12,7 @@ import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.controller.node.ReplicaDirectories;
+import io.barnabas.metadata.election.EarlyVerdict;
 import io.barnabas.metadata.election.Remainder;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
@@ -117,7 +118,11 @@ public final class DirectoryReports {
     // A disk takes many partitions with it; they go into one report.
     faults.tell(() -> home.execute(() -> reports.runWithin(SOON_MS)));
     if (slowDisks != null) {
-      slowDisks.tell(() -> reports.runWithin(0));
+      SlowDisks disks = slowDisks;
+      disks.tell(() -> reports.runWithin(0));
+      // A slow replica may be needed again, or no longer lead.
+      controller.addListener(
+          (_, _, _) -> reports.runWithin(disks.isAnyAvoided() ? 0 : LOOK_EVERY_MS));
     }
     reports.runNow();
   }
@@ -159,11 +164,6 @@ public final class DirectoryReports {
     if (misplaced.isEmpty()) {
       agreedAt = version;
     }
-    if (slowDisks != null
-        && slowDisks.hasStalledMetadata()
-        && misplaced.stream().anyMatch(it -> it.ifSpare() != null)) {
-      controller.onDiskStalled();
-    }
     return Stages.each(
         home,
         misplaced.stream().gather(Gatherers.windowFixed(MAX_REPLICAS)).toList(),
@@ -174,7 +174,7 @@ public final class DirectoryReports {
                 .thenAccept(response -> noteHandovers(image, some, response)));
   }
 
-  /** A slow leader serves until the controller has agreed, for there may be no controller. */
+  /** A hung leader serves until the controller has agreed, for there may be no controller. */
   private void noteHandovers(
       ClusterImage image, List<Replica> reported, AssignReplicasToDirsResponse response) {
     Map<Uuid, Set<Integer>> accepted = new HashMap<>();
@@ -188,13 +188,12 @@ public final class DirectoryReports {
     }
     for (Replica it : reported) {
       if (slowDisks != null
-          && it.ifSpare() != null
+          && it.ifSpare() == Remainder.ONE
           && accepted.getOrDefault(it.topicId(), Set.of()).contains(it.partition())) {
         TopicImage topic = Objects.requireNonNull(image.topics().find(it.topicId()));
-        slowDisks.onDeposed(
+        slowDisks.onLeft(
             new TopicPartition(topic.name(), it.partition()),
-            topic.partitions().get(it.partition()).leaderEpoch(),
-            it.ifSpare());
+            topic.partitions().get(it.partition()).leaderEpoch());
       }
     }
   }
@@ -224,12 +223,11 @@ public final class DirectoryReports {
     TopicPartition partition = new TopicPartition(topic.name(), number);
     List<LogDirectory> places = logDirs.placement().directoriesOf(partition);
     Standing standing = places.isEmpty() ? Standing.LOST : faults.standingOf(partition);
-    Remainder ifSpare =
+    SlowDisks.Judgement judged =
         standing == Standing.ONLINE && slowDisks != null
-            ? slowDisks
-                .decideToLeave(places.getFirst().path(), controller.image(), topic, number)
-                .orElse(null)
-            : null;
+            ? slowDisks.judge(places.getFirst().path(), controller.image(), topic, number)
+            : SlowDisks.Judgement.STAY;
+    Remainder ifSpare = judged.verdict() == EarlyVerdict.LEAVE ? judged.remainder() : null;
     Uuid directory =
         switch (ifSpare != null ? Standing.SUSPENDED : standing) {
           case ONLINE -> logDirs.directoryId(places.getFirst().path());

@@ -1,12 +1,10 @@
 package io.barnabas.broker.storage;
 
-import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
 import io.barnabas.environment.Tasks;
 import io.barnabas.observability.status.SyncTimes;
 import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.replication.InSyncChanges;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,31 +28,32 @@ final class DiskProbes implements SyncTimes.Source {
   private static final long CALM_SYNC_MS = 100;
 
   private static final long CALM_MS = 2_000;
-  private static final long RECENT_MS = 10_000;
 
   private final Shard home;
   private final LogDirWatch logDirWatch;
-  private final Partitions partitions;
+  private final Predicate<Path> isHung;
   private final long diskTimeoutMs;
   private final Predicate<Path> isSlow;
   private final Tasks tasks;
   private final Map<Path, Probed> directories = new ConcurrentSkipListMap<>();
   private final Map<Path, Long> slowWriteNs = new ConcurrentHashMap<>();
+  private boolean reportsNothing;
 
   private record Probed(Path path, Uuid id, SyncProbe probe) {}
 
   /**
+   * @param isHung whether a directory is of no use now, whatever a probe finds
    * @param isSlow whether a directory has been slow for a while
    */
   DiskProbes(
       Shard home,
       LogDirWatch logDirWatch,
-      Partitions partitions,
+      Predicate<Path> isHung,
       long diskTimeoutMs,
       Predicate<Path> isSlow) {
     this.home = home;
     this.logDirWatch = logDirWatch;
-    this.partitions = partitions;
+    this.isHung = isHung;
     this.diskTimeoutMs = diskTimeoutMs;
     this.isSlow = isSlow;
     tasks = new Tasks(home);
@@ -72,17 +71,10 @@ final class DiskProbes implements SyncTimes.Source {
     return lastNs == null || nowNs - lastNs >= TimeUnit.MILLISECONDS.toNanos(CALM_MS);
   }
 
-  /** Whether a write was slow in the last few seconds, or a probe is slow now. Any thread. */
-  boolean hasSlowWrites() {
-    return directories.values().stream()
-        .anyMatch(
-            it -> hadSlowWrite(it, RECENT_MS) || InSyncChanges.isSlow(it.probe().runningMs()));
-  }
-
-  private boolean hadSlowWrite(Probed it, long withinMs) {
+  private boolean hadSlowWrite(Probed it) {
     Long timeNs = slowWriteNs.get(it.path());
     return timeNs != null
-        && home.clock().monotonicNs() - timeNs < TimeUnit.MILLISECONDS.toNanos(withinMs);
+        && home.clock().monotonicNs() - timeNs < TimeUnit.MILLISECONDS.toNanos(CALM_MS);
   }
 
   /** Skips a failed directory, because it may be the bare mount point of a missing disk. */
@@ -115,6 +107,10 @@ final class DiskProbes implements SyncTimes.Source {
     return it != null ? it.probe().syncMs() : 0;
   }
 
+  void reportNothing() {
+    reportsNothing = true;
+  }
+
   /** Any shard. */
   @Override
   public CompletionStage<SyncTimes> get(Shard asker, boolean probesFirst) {
@@ -122,6 +118,9 @@ final class DiskProbes implements SyncTimes.Source {
   }
 
   private CompletionStage<SyncTimes> measure(boolean probesFirst) {
+    if (reportsNothing) {
+      return CompletableFuture.completedStage(new SyncTimes(List.of()));
+    }
     List<SyncTimes.Directory> before = statuses();
     List<CompletionStage<?>> running = new ArrayList<>();
     directories.values().stream()
@@ -146,7 +145,7 @@ final class DiskProbes implements SyncTimes.Source {
   private boolean isCalm(Probed it) {
     return it.probe().hasEndedWithin(MIN_PAUSE_MS + 2 * CALM_SYNC_MS)
         && it.probe().syncMs() <= CALM_SYNC_MS
-        && !hadSlowWrite(it, CALM_MS)
+        && !hadSlowWrite(it)
         && logDirWatch.isUsable(it.path());
   }
 
@@ -158,8 +157,7 @@ final class DiskProbes implements SyncTimes.Source {
    * Reports a hung directory as slow too, because a write that never completes yields no timing.
    */
   private SyncTimes.Directory status(Probed it) {
-    boolean hangs =
-        partitions.faults().isHung(it.path()) || it.probe().runningMs() >= diskTimeoutMs;
+    boolean hangs = isHung.test(it.path()) || it.probe().runningMs() >= diskTimeoutMs;
     return new SyncTimes.Directory(
         it.id().toString(),
         Math.max(it.probe().syncMs(), hangs ? diskTimeoutMs : 0),

@@ -1,8 +1,6 @@
 package io.barnabas.broker.storage;
 
 import io.barnabas.config.BrokerConfig;
-import io.barnabas.environment.Clock;
-import io.barnabas.environment.EarlyVerdict;
 import io.barnabas.metadata.election.Remainder;
 import java.util.Optional;
 
@@ -11,29 +9,31 @@ import java.util.Optional;
  * worth. Confined to the home shard.
  */
 final class DiskStall {
-  /** With the time to notice the late write, a replica leaves within a second. */
-  private static final long SHORT_STALL_MS = 200;
-
-  /** From here on, a replica leaves at once, whatever the last stalls were. */
-  private static final long MAX_SHORT_STALL_MS = 600;
+  /** With the time to notice the late write, a follower leaves within a second. */
+  private static final long SHORT_MS = 200;
 
   /** A disk that is only slow must not leave its partition with a single replica. */
-  private static final long LONG_STALL_MS = 1_200;
+  private static final long LONG_MS = 1_200;
 
-  private final EarlyVerdict shortStall;
-  private final EarlyVerdict longStall;
+  /** Producers wait out a shorter stall more safely than they survive a leader change. */
+  private static final long LASTING_MS = 5_000;
+
+  /** By then the followers have fetched all that can still be read. */
+  private static final long FAILED_MS = 30_000;
+
   private final long diskTimeoutMs;
-  private final long maxLagMs;
-  private long stalledMs;
+  private final long failedMs;
 
-  DiskStall(Clock clock, BrokerConfig config) {
+  /** A timeout that the operator has set holds for every verdict. */
+  private final long leastMs;
+
+  private long stalledMs;
+  private long previousMs;
+
+  DiskStall(BrokerConfig config) {
     diskTimeoutMs = config.storage().diskTimeoutMs();
-    maxLagMs = config.replication().lagTimeMaxMs();
-    long leastMs = config.sets("log.disk.timeout.ms") ? diskTimeoutMs : 0;
-    shortStall =
-        new EarlyVerdict(
-            clock, Math.max(SHORT_STALL_MS, leastMs), Math.max(MAX_SHORT_STALL_MS, leastMs));
-    longStall = new EarlyVerdict(clock, Math.max(LONG_STALL_MS, leastMs), diskTimeoutMs);
+    failedMs = Math.max(FAILED_MS, config.replication().lagTimeMaxMs());
+    leastMs = config.sets("log.disk.timeout.ms") ? diskTimeoutMs : 0;
   }
 
   /**
@@ -44,33 +44,32 @@ final class DiskStall {
     stalledMs = Math.max(stalledMs + ms, isHung ? diskTimeoutMs : 0);
   }
 
-  boolean isHung() {
-    return stalledMs >= diskTimeoutMs;
-  }
-
+  /** Called when a probe has completed. */
   void end() {
-    shortStall.onRecovery(stalledMs);
-    longStall.onRecovery(stalledMs);
+    previousMs = stalledMs;
     stalledMs = 0;
-  }
-
-  void onJudgeInDoubt() {
-    shortStall.onJudgeInDoubt();
-    longStall.onJudgeInDoubt();
   }
 
   long ms() {
     return stalledMs;
   }
 
+  boolean isHung() {
+    return stalledMs >= diskTimeoutMs;
+  }
+
+  boolean hasLasted() {
+    return isHung() || stalledMs >= Math.max(LASTING_MS, leastMs);
+  }
+
   /** What must remain of an ISR that a replica leaves now. Empty if it is too early to leave. */
   Optional<Remainder> remainder() {
-    if (stalledMs < shortStall.timeoutMs()) {
+    if (stalledMs < Math.max(SHORT_MS, leastMs)) {
       return Optional.empty();
     }
-    if (stalledMs < longStall.timeoutMs()) {
+    if (!hasLasted() && stalledMs < Math.max(LONG_MS, 2 * previousMs)) {
       return Optional.of(Remainder.TWO);
     }
-    return Optional.of(stalledMs < maxLagMs ? Remainder.MINIMUM : Remainder.ONE);
+    return Optional.of(hasLasted() && stalledMs >= failedMs ? Remainder.ONE : Remainder.MINIMUM);
   }
 }

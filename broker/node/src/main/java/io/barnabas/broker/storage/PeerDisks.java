@@ -116,6 +116,12 @@ final class PeerDisks {
     return peer != null && isFresh(peer) && peer.calm.contains(keyOf(peer, directory));
   }
 
+  /** Whether most of the brokers that were asked are known to work well at this moment. */
+  boolean areMostCalm() {
+    long calm = peers.values().stream().filter(it -> isFresh(it) && it.calm.contains(ANY)).count();
+    return 2 * calm > peers.size();
+  }
+
   private static String keyOf(Peer peer, Uuid directory) {
     return peer.syncs.containsKey(directory.toString()) ? directory.toString() : ANY;
   }

@@ -8,26 +8,28 @@ import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.DiskLoad;
 import io.barnabas.environment.DiskUse;
-import io.barnabas.environment.EarlyVerdict;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
 import io.barnabas.environment.Task;
 import io.barnabas.environment.Tasks;
 import io.barnabas.environment.Transport;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.controller.ControllerLink;
+import io.barnabas.metadata.election.EarlyVerdict;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.election.Remainder;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.ReplicaSet;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.IsrChangeReason;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.InSyncChanges;
 import io.barnabas.replication.LateWrites;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +37,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
 public final class SlowDisks {
   private static final long CHECK_MS = 1_000;
   private static final long STALL_CHECK_MS = 50;
+  private static final long REST_MS = 10_000;
 
   /** During a stall, the peers are asked this often. */
   private static final long STALL_ASK_MS = 250;
@@ -75,7 +77,7 @@ public final class SlowDisks {
   private final Shard home;
   private final LogDirWatch logDirWatch;
   private final Partitions partitions;
-  private final Supplier<ClusterImage> image;
+  private final ControllerLink controller;
   private final Tasks tasks;
   private final Task checks;
   private final Task stallChecks;
@@ -102,25 +104,34 @@ public final class SlowDisks {
       LogDirs logDirs,
       LogDirWatch logDirWatch,
       Partitions partitions,
-      Supplier<ClusterImage> image) {
+      ControllerLink controller) {
     this.config = config;
     this.home = home;
     this.logDirWatch = logDirWatch;
     this.partitions = partitions;
-    this.image = image;
+    this.controller = controller;
     this.tasks = new Tasks(home);
     this.checks = tasks.timer("slow disk check", this::check);
     this.stallChecks = tasks.timer("disk stall check", this::checkStalls);
     this.probes =
         new DiskProbes(
-            home, logDirWatch, partitions, config.storage().diskTimeoutMs(), this::isSlow);
+            home,
+            logDirWatch,
+            it -> partitions.faults().isHung(it) || controller.isDeaf(),
+            config.storage().diskTimeoutMs(),
+            this::isSlow);
     this.peers =
         new PeerDisks(
-            home, new OtherBrokers(config, List.of(home), transport, image), this::onPeerNews);
+            home,
+            new OtherBrokers(config, List.of(home), transport, controller::image),
+            this::onPeerNews);
     this.lateWrites = partitions.shards().stream().map(LateWrites::new).toList();
     stallCheckedNs = nowNs();
     stallAskedNs = nowNs();
     logDirs.follow(this::watch);
+    if (!config.cluster().isAlone()) {
+      tasks.every("metadata log check", CHECK_MS, this::checkMetadata);
+    }
     partitions
         .faults()
         .measureSyncsBy(probes, it -> onSlowWrite(it, config.storage().diskTimeoutMs()));
@@ -135,19 +146,12 @@ public final class SlowDisks {
     long timeoutMs = config.storage().diskTimeoutMs();
     probes.add(directory);
     directories.put(
-        path,
-        new Watched(
-            path, new DiskSpeed(path, timeoutMs / CHECK_MS), new DiskStall(home.clock(), config)));
+        path, new Watched(path, new DiskSpeed(path, timeoutMs / CHECK_MS), new DiskStall(config)));
   }
 
   /** Null on a single node. May be called from any thread. */
   public @Nullable LateWrites lateWritesOn(Shard shard) {
     return config.cluster().isAlone() ? null : lateWrites.get(shard.index());
-  }
-
-  /** May be called from any thread. */
-  public boolean hasSlowWrites() {
-    return probes.hasSlowWrites();
   }
 
   /** May be called from any thread. */
@@ -180,6 +184,31 @@ public final class SlowDisks {
             || probes.runningMs(directory) >= config.storage().diskTimeoutMs() / 2);
   }
 
+  /** A broker that learns of no election is as unfit as one whose disks have all stalled. */
+  private void checkMetadata() {
+    if (controller.isDeaf()) {
+      directories.keySet().forEach(it -> onSlowWrite(it, LateWrites.SLOW_MS));
+    }
+  }
+
+  /** Whether replicas here should not be elected while others can. */
+  public boolean isAnyAvoided() {
+    return directories.values().stream().anyMatch(it -> it.speed().isAvoided());
+  }
+
+  /** Whether the metadata log counts as failed, while most other brokers are well. */
+  public boolean hasLostMetadata() {
+    return controller.isDeaf()
+        && peers.areMostCalm()
+        && directories.values().stream()
+            .allMatch(it -> it.stall().remainder().equals(Optional.of(Remainder.ONE)));
+  }
+
+  /** From now on, no slow replica of another broker counts on this one, so they all return. */
+  public void onStopping() {
+    probes.reportNothing();
+  }
+
   private void probe(Path directory) {
     Watched watched = directories.get(directory);
     if (watched != null && !probes.isRunning(directory)) {
@@ -192,15 +221,16 @@ public final class SlowDisks {
   }
 
   private void onProbed(Watched it) {
-    if (!partitions.faults().isHung(it.path())) {
+    if (!partitions.faults().isHung(it.path()) && !controller.isDeaf()) {
       changeStall(it, DiskStall::end);
     }
   }
 
   private void changeStall(Watched it, Consumer<DiskStall> change) {
     Optional<Remainder> before = it.stall().remainder();
+    boolean hadLasted = it.stall().hasLasted();
     change.accept(it.stall());
-    if (!before.equals(it.stall().remainder())) {
+    if (!before.equals(it.stall().remainder()) || hadLasted != it.stall().hasLasted()) {
       changes++;
       listener.run();
     }
@@ -212,16 +242,13 @@ public final class SlowDisks {
     stallCheckedNs = nowNs();
     long longestMs = 0;
     for (Watched it : directories.values()) {
-      if (passedMs >= EarlyVerdict.LATE_JUDGE_MS) {
-        it.stall().onJudgeInDoubt();
-      }
       boolean isHung = partitions.faults().isHung(it.path());
       long ms = Math.clamp(passedMs, 1, 2 * STALL_CHECK_MS);
-      changeStall(
-          it,
-          isHung || probes.isRunning(it.path())
-              ? stall -> stall.extend(ms, isHung)
-              : DiskStall::end);
+      if (isHung || probes.isRunning(it.path()) || controller.isDeaf()) {
+        changeStall(it, stall -> stall.extend(ms, isHung));
+      } else if (it.stall().ms() > 0) {
+        changeStall(it, DiskStall::end);
+      }
       longestMs = Math.max(longestMs, it.stall().ms());
     }
     if (longestMs > 0) {
@@ -236,7 +263,8 @@ public final class SlowDisks {
   }
 
   private void onPeerNews() {
-    if (directories.values().stream().anyMatch(it -> it.stall().remainder().isPresent())) {
+    if (isAnyAvoided()
+        || directories.values().stream().anyMatch(it -> it.stall().remainder().isPresent())) {
       changes++;
       listener.run();
     }
@@ -259,7 +287,7 @@ public final class SlowDisks {
   /** Begins behind this broker's id, so that the brokers' samples differ. */
   private void askPeers(int count) {
     int self = config.nodeId();
-    image.get().brokers().values().stream()
+    controller.image().brokers().values().stream()
         .filter(it -> it.id() != self && it.isInService())
         .map(BrokerRegistration::id)
         .sorted(Comparator.<Integer, Boolean>comparing(id -> id < self).thenComparing(id -> id))
@@ -285,7 +313,7 @@ public final class SlowDisks {
       probe(it.path());
     } else {
       suspects.remove(it.path());
-      restsUntilNs.put(it.path(), nowNs() + MILLISECONDS.toNanos(config.storage().diskTimeoutMs()));
+      restsUntilNs.put(it.path(), nowNs() + MILLISECONDS.toNanos(REST_MS));
     }
   }
 
@@ -301,67 +329,77 @@ public final class SlowDisks {
   }
 
   /**
-   * Sets the listener, which is told at once when a stall may change the result of {@link
-   * #decideToLeave}.
+   * Sets the listener, which is told at once when a stall may change the result of {@link #judge}.
    */
   void tell(Runnable newListener) {
     listener = newListener;
   }
 
   /**
-   * Returns a counter that increases whenever the result of {@link #decideToLeave} may change for
-   * the same image.
+   * Returns a counter that increases whenever the result of {@link #judge} may change for the same
+   * image.
    */
   long changes() {
     return changes;
   }
 
-  /** Whether the directory of the metadata log has stalled. */
-  boolean hasStalledMetadata() {
-    Watched it = directories.get(Path.of(config.storage().metadataLogDir()));
-    return it != null && it.stall().remainder().isPresent();
+  /**
+   * What is to become of a replica.
+   *
+   * @param remainder what must remain of the ISR if it leaves
+   */
+  record Judgement(EarlyVerdict verdict, Remainder remainder) {
+    static final Judgement STAY = new Judgement(EarlyVerdict.STAY, Remainder.TWO);
   }
 
   /**
-   * Decides whether the local replica in this directory slows its partition enough that it should
-   * leave the ISR. Returns what must remain of the ISR then. A stall that makes a replica leave
-   * counts against the disk.
+   * Judges the local replica in a directory, and has a leader begin its hand-over. A stall that
+   * makes a replica leave counts against the disk.
    */
-  Optional<Remainder> decideToLeave(
-      Path directory, ClusterImage image, TopicImage topic, int number) {
+  Judgement judge(Path directory, ClusterImage image, TopicImage topic, int number) {
     Watched own = directories.get(directory);
     if (own == null || !(own.speed().isAvoided() || own.stall().remainder().isPresent())) {
-      return Optional.empty();
+      return Judgement.STAY;
     }
-    ReplicaSet replicas = topic.partitions().get(number).replicaSet();
+    PartitionImage partition = topic.partitions().get(number);
+    ReplicaSet replicas = partition.replicaSet();
     int self = config.nodeId();
-    Set<Integer> faster = new HashSet<>();
-    for (int id : replicas.isr()) {
-      if (id != self
-          && peers.syncsOf(id, replicas.directoryOf(id)) == null
-          && !own.stall().isHung()) {
-        // The peer may run Kafka, whose leaders add a suspended replica back to the ISR at once.
-        return Optional.empty();
-      }
-      if (id != self && isFaster(id, replicas, own)) {
-        faster.add(id);
-      }
+    List<Integer> others = replicas.isr().stream().filter(it -> it != self).toList();
+    // Such a peer is stopping, or runs Kafka, whose leaders add a suspended replica back at once.
+    if (!own.stall().isHung()
+        && others.stream().anyMatch(it -> peers.syncsOf(it, replicas.directoryOf(it)) == null)) {
+      return Judgement.STAY;
     }
+
+    List<Integer> faster = others.stream().filter(it -> isFaster(it, replicas, own)).toList();
     Remainder remainder = own.stall().remainder().orElse(Remainder.TWO);
-    int all = replicas.isr().size() + (replicas.isr().contains(self) ? 0 : 1);
-    // The controller is one more that is known to be well: it has to write the change.
-    boolean isAllowed =
-        remainder == Remainder.ONE
-            || EarlyVerdict.isAllowed(all - faster.size(), faster.size() + 1, all + 1);
-    if (!isAllowed
-        || !new Elections(config, image)
-            .canSpare(topic, number, self, faster::contains, remainder)) {
-      return Optional.empty();
-    }
-    if (own.stall().remainder().isPresent()) {
+    EarlyVerdict verdict =
+        EarlyVerdict.onDisk(
+            remainder,
+            own.stall().hasLasted() || own.speed().isSlow(),
+            partition.leader() == self,
+            others.size(),
+            faster.size(),
+            new Elections(config, image)
+                .canSpare(topic, number, self, faster::contains, remainder));
+    if (verdict != EarlyVerdict.STAY && own.stall().remainder().isPresent()) {
       own.speed().onStall(own.stall().ms(), nowNs());
+      if (directory.equals(Path.of(config.storage().metadataLogDir())) || controller.isDeaf()) {
+        controller.onDiskStalled();
+      }
     }
-    return Optional.of(remainder);
+    if (verdict == EarlyVerdict.HAND_OVER) {
+      partitions.handOver(
+          new TopicPartition(topic.name(), number),
+          IsrChangeReason.DISK,
+          remainder == Remainder.TWO);
+    }
+    return new Judgement(verdict, remainder);
+  }
+
+  /** The controller has accepted that a replica leaves. If it led, its disk counts as failed. */
+  void onLeft(TopicPartition partition, int leaderEpoch) {
+    partitions.onDeposed(partition, leaderEpoch);
   }
 
   private boolean isFaster(int peer, ReplicaSet replicas, Watched own) {
@@ -382,14 +420,6 @@ public final class SlowDisks {
     return (own.speed().isSlow() || (isOut && own.speed().isAvoided()))
         && (isOut || peers.responds(peer))
         && own.speed().isFarSlowerThan(syncs, isOut);
-  }
-
-  /**
-   * Tells the leader directly that it was replaced, because clients would otherwise wait until the
-   * metadata change is written to the slow disk.
-   */
-  void onDeposed(TopicPartition partition, int leaderEpoch, Remainder remainder) {
-    partitions.onDeposed(partition, leaderEpoch, remainder != Remainder.ONE);
   }
 
   public void close() {

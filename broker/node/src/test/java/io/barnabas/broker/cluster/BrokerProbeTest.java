@@ -9,6 +9,8 @@ import io.barnabas.broker.simulated.Warnings;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
 import io.barnabas.metadata.session.BrokerProbe;
+import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.DescribeQuorumRequest;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
 import io.barnabas.simulated.SimulatedNetwork;
@@ -98,7 +100,7 @@ class BrokerProbeTest {
     SimulatedQuorum cluster = combined(UNMAPPED + 10);
     cluster.kill(killed);
 
-    cluster.world().runFor(3_000 * MS_NS);
+    cluster.world().runFor(10_000 * MS_NS);
     assertThat(warnings.with("Broker " + killed + " is fenced")).hasSize(1);
     cluster.world().runFor(12_000 * MS_NS);
     assertThat(warnings.with("is fenced")).hasSize(1);
@@ -141,25 +143,14 @@ class BrokerProbeTest {
     assertThat(warnings.with("is fenced")).singleElement().asString().contains("Broker 2");
   }
 
-  @Test
-  void aBrokerThatDiedWithTheControllerHasTheShortSessionWhereProbesWork() {
-    SimulatedCluster cluster = dedicated(10_000);
-    cluster.kill(CONTROLLER);
-    cluster.kill(2);
-    cluster.start(CONTROLLER);
-    cluster.world().runFor(2_500 * MS_NS);
-
-    assertThat(warnings.with("is fenced")).singleElement().asString().contains("Broker 2");
-  }
-
   /** Three voters, and the brokers 4 to 6. Broker 4 advertises the given port. */
-  private static SimulatedQuorum withObservers(int portOfFour, Map<String, String> settings) {
+  private static SimulatedQuorum withObservers(int portOfFour) {
     // With this seed and one shard, the brokers find a new controller within one heartbeat.
     SimulatedQuorum cluster = SimulatedQuorum.ofVoters(7, 3).withShards(1);
     cluster.start(1, 2, 3);
     for (int node = 6; node >= 4; node--) {
-      Map<String, String> own = new HashMap<>(settings);
-      own.putAll(listeners(node, node == 4 ? portOfFour : 10_000 + node, ""));
+      Map<String, String> own =
+          new HashMap<>(listeners(node, node == 4 ? portOfFour : 10_000 + node, ""));
       own.put("process.roles", "broker");
       cluster.await(cluster.begin(node, own));
     }
@@ -177,14 +168,13 @@ class BrokerProbeTest {
     return quorum.topics().getFirst().partitions().getFirst().leaderId();
   }
 
-  @ParameterizedTest
-  @CsvSource({"broker.rack, 1200", "broker.heartbeat.interval.ms, 3200"})
-  void aBrokerThatDiedWithTheControllerIsFencedSoonByOneThatHadReachedIt(String setting, int ms) {
-    SimulatedQuorum cluster = withObservers(10_004, Map.of(setting, "2000"));
+  @Test
+  void aBrokerThatDiedWithTheControllerIsFencedSoonByOneThatHadReachedIt() {
+    SimulatedQuorum cluster = withObservers(10_004);
     cluster.kill(activeController(cluster));
     cluster.kill(4);
 
-    cluster.world().runFor(ms * MS_NS);
+    cluster.world().runFor(3_200 * MS_NS);
     assertThat(warnings.with("Broker 4 is fenced")).hasSize(1);
     cluster.world().runFor(12_000 * MS_NS);
     assertThat(warnings.with("is fenced")).hasSize(2);
@@ -192,7 +182,7 @@ class BrokerProbeTest {
 
   @Test
   void aListenerThatAlwaysRefusedDoesNotHurryItsBrokerAtAnElection() {
-    SimulatedQuorum cluster = withObservers(UNMAPPED, Map.of());
+    SimulatedQuorum cluster = withObservers(UNMAPPED);
     NODES.forEach(voter -> cluster.link(4, voter).slowBy(150 * MS_NS));
     cluster.kill(activeController(cluster));
     cluster.world().runFor(12_000 * MS_NS);
@@ -203,7 +193,7 @@ class BrokerProbeTest {
   /** Broker 5 acts as a proxy in front of broker 4. */
   @Test
   void aListenerThatBeganToRefuseDoesNotOutweighTheFirstHeartbeatAfterAnElection() {
-    SimulatedQuorum cluster = withObservers(11_005, Map.of());
+    SimulatedQuorum cluster = withObservers(11_005);
     cluster.kill(5);
     cluster.kill(activeController(cluster));
     cluster.world().runFor(12_000 * MS_NS);
@@ -258,5 +248,42 @@ class BrokerProbeTest {
     cluster.world().runFor(40_000 * MS_NS);
 
     assertThat(warnings.with("is fenced")).hasSizeLessThan(2);
+  }
+
+  /** Brokers 2 and 3 follow broker 1 if there is a topic. */
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, true"})
+  void aFirewallOfTheControllerThatRejectsOneBrokerFencesNobody(
+      boolean hasTopic, boolean dropsOthers) {
+    SimulatedCluster cluster = dedicated(10_000);
+    if (hasTopic) {
+      var topic = new CreatableTopic().name("t").numPartitions(3).replicationFactor((short) 3);
+      cluster.connect(1).ask(7, new CreateTopicsRequest().topics(List.of(topic)));
+      cluster.world().runFor(3_000 * MS_NS);
+    }
+    cluster.link(1, CONTROLLER).reject();
+    cluster.link(CONTROLLER, 1).reject();
+    if (dropsOthers) {
+      List.of(2, 3).forEach(it -> cluster.link(it, CONTROLLER).cut());
+    }
+    cluster.world().runFor(6_000 * MS_NS);
+    for (int node : NODES) {
+      cluster.link(node, CONTROLLER).heal();
+      cluster.link(CONTROLLER, node).heal();
+    }
+    cluster.world().runFor(12_000 * MS_NS);
+
+    assertThat(warnings.with("is fenced")).isEmpty();
+  }
+
+  @Test
+  void aKilledLeaderIsFencedAtOnceOnItsFollowersWord() {
+    ReplicatedTopic topic = ReplicatedTopic.withMinInSync(2);
+    topic.produce(1);
+    topic.pass(2);
+    topic.cluster.kill(1);
+    topic.cluster.world().runFor(100 * MS_NS);
+
+    assertThat(topic.partition().leader()).isEqualTo(2);
   }
 }

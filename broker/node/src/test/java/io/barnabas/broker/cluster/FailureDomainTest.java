@@ -255,7 +255,7 @@ class FailureDomainTest {
     start(1, 2);
     hang(true);
     WireClient replicated = sendToBadDisk(1, "t", Topics.batch(10));
-    pass(1);
+    cluster.world().runFor(4_500_000_000L);
     cluster.link(1, 2).cut();
 
     assertThat(within(2, () -> errorOf(sendToBadDisk(1, "t", Topics.batch(10)))))

@@ -96,7 +96,7 @@ class HandOverTest {
     topic.pass(2);
     topic.disk(2).setHung(true);
     topic.disk(1).setCapacity(40_000_000);
-    topic.pass(20);
+    topic.pass(35); // the ISR can't spare it, so its disk has to count as failed
     assertThat(topic.partition().leader()).isEqualTo(3);
 
     topic.disk(2).setHung(false);

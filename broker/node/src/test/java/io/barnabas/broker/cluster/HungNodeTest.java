@@ -2,7 +2,6 @@ package io.barnabas.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.broker.fetch.Fetching;
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.Topics;
@@ -14,14 +13,11 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
-import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
 import io.barnabas.protocol.message.FindCoordinatorResponse;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
-import io.barnabas.protocol.message.OffsetFetchRequest;
 import io.barnabas.protocol.message.ProduceResponse;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -93,7 +89,7 @@ class HungNodeTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
-  void writesGoOnWithinThreeSecondsWhicheverNodeHangs(int hung) {
+  void writesGoOnAfterKafkasTimeoutsWhicheverNodeHangs(int hung) {
     start(Map.of());
     long startMs = nowMs();
     cluster.process(hung).pause(14_000 * MS_NS);
@@ -104,7 +100,9 @@ class HungNodeTest {
         .isEqualTo(ErrorCode.NONE);
     cluster.await(() -> write(successor, hung - 1) == ErrorCode.NONE);
 
-    assertThat(nowMs() - startMs).isLessThan(2_500);
+    assertThat(nowMs() - startMs)
+        .as("a session, and perhaps an election")
+        .isBetween(7_000L, 12_000L);
     pass(15_000);
     assertThat(warnings.with("is fenced")).singleElement().asString().contains("Broker " + hung);
   }
@@ -132,7 +130,7 @@ class HungNodeTest {
 
     cluster.await(() -> producer.write("orders", coordinator - 1) == ErrorCode.NONE);
 
-    assertThat(nowMs() - startMs).isLessThan(3_000);
+    assertThat(nowMs() - startMs).as("a session, and perhaps an election").isLessThan(12_000);
   }
 
   @ParameterizedTest
@@ -187,112 +185,23 @@ class HungNodeTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
-  void anIsolatedLeaderSendsItsClientsAway(int isolated) {
+  void anIsolatedLeaderServesOnAsKafkasDoes(int isolated) {
     start(Map.of());
     isolate(isolated);
-    WireClient client = cluster.connect(isolated);
-    long startMs = nowMs();
+    pass(6_000);
 
-    assertThat(write(client, isolated - 1)).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
-    ProduceResponse ofAcksOne =
-        client.ask(9, Topics.request(1, "orders", Map.of(isolated - 1, Topics.batch(10))));
-    assertThat(Topics.error(ofAcksOne.responses().getFirst().partitionResponses().getFirst()))
-        .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
-    assertThat(
-            Fetching.only(
-                    Fetching.ask(client, Fetching.of("orders", Fetching.from(isolated - 1, 0))))
-                .errorCode())
-        .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
-    assertThat(nowMs() - startMs).isLessThan(3_000);
+    ProduceResponse response =
+        cluster
+            .connect(isolated)
+            .ask(9, Topics.request(1, "orders", Map.of(isolated - 1, Topics.batch(10))));
+    assertThat(Topics.error(response.responses().getFirst().partitionResponses().getFirst()))
+        .isEqualTo(ErrorCode.NONE);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3})
-  void anIsolatedLeaderEndsTheWaitOfAnIdleConsumer(int isolated) {
-    start(Map.of());
-    WireClient client = cluster.connect(isolated);
-    FetchRequest request =
-        Fetching.of("orders", Fetching.from(isolated - 1, 0)).minBytes(1).maxWaitMs(60_000);
-    client.send(Fetching.VERSION, request);
-    pass(1_000);
-
-    isolate(isolated);
-    pass(3_000);
-
-    assertThat(client.hasAnswer()).isTrue();
-    assertThat(Fetching.only(client.receive(Fetching.VERSION, request)).errorCode())
-        .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
-  }
-
-  private void isolate(int node) {
-    for (int other : List.of(next(node), next(next(node)))) {
-      cluster.link(node, other).cut();
-      cluster.link(other, node).cut();
-    }
-  }
-
-  private static int leaderOf(WireClient client, int partition) {
-    MetadataResponse response = client.ask(12, new MetadataRequest().topics(null));
-    assertThat(response.brokers()).as("for partitions that have one replica").hasSize(3);
-    return response.topics().getFirst().partitions().get(partition).leaderId();
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3})
-  void aClientThatAsksOnlyTheIsolatedLeaderReachesItsSuccessor(int isolated) {
-    start(Map.of());
-    isolate(isolated);
-    WireClient client = cluster.connect(isolated);
-    long startMs = nowMs();
-
-    cluster.await(
-        () ->
-            write(cluster.connect(leaderOf(client, isolated - 1)), isolated - 1) == ErrorCode.NONE);
-
-    assertThat(nowMs() - startMs).isLessThan(4_000);
-  }
-
-  @Test
-  void anIsolatedCoordinatorNamesItsSuccessor() {
-    start(Map.of("offsets.topic.num.partitions", "1"));
-    FindCoordinatorRequest find = new FindCoordinatorRequest().key("group");
-    cluster.await(() -> cluster.connect(1).<FindCoordinatorResponse>ask(3, find).errorCode() == 0);
-    int old = cluster.connect(1).<FindCoordinatorResponse>ask(3, find).nodeId();
-    pass(1_000);
-    isolate(old);
-    pass(5_000);
-
-    cluster.connect(old).ask(7, new OffsetFetchRequest().groupId("group").topics(null));
-
-    assertThat(cluster.connect(old).<FindCoordinatorResponse>ask(3, find).nodeId())
-        .isNotEqualTo(old)
-        .isEqualTo(cluster.connect(next(old)).<FindCoordinatorResponse>ask(3, find).nodeId());
-  }
-
-  @Test
-  void theOnlySurvivorNamesEachPeerAndItselfInBetween() {
-    start(Map.of());
-    cluster.vanish(2);
-    cluster.vanish(3);
-    WireClient client = cluster.connect(1);
-    List<Integer> named = new ArrayList<>();
-
-    while (named.size() < 10) {
-      write(client, 0);
-      named.add(leaderOf(client, 0));
-      pass(1_000);
-    }
-
-    assertThat(named).containsSubsequence(2, 1, 3, 1);
-  }
-
-  /**
-   * These delays prevent any controller election. Kafka's leaders still accept writes in this case,
-   * although slowly.
-   */
+  /** These delays prevent any controller election. Kafka's leaders still accept writes, slowly. */
   @ParameterizedTest
   @CsvSource({"1500, 0", "0, 1900"})
-  void leadersLearnThatTheirFollowersAreOnlySlow(int linkMs, int syncMs) {
+  void slowFollowersCauseNoError(int linkMs, int syncMs) {
     start(Map.of());
     for (int node : NODES) {
       cluster.volume(node).slowSyncsBy(syncMs * MS_NS);
@@ -300,13 +209,36 @@ class HungNodeTest {
       cluster.link(next(node), node).slowBy(linkMs * MS_NS);
     }
     WireClient client = cluster.connect(1);
-    List<ErrorCode> outcomes = new ArrayList<>();
-    while (outcomes.size() < 20) {
-      outcomes.add(write(client, 0));
+    for (int i = 0; i < 20; i++) {
+      assertThat(write(client, 0)).isEqualTo(ErrorCode.NONE);
       pass(1_000);
     }
+  }
 
-    assertThat(outcomes.subList(10, 20)).containsOnly(ErrorCode.NONE);
+  /** Kafka's nodes wait longer for each handshake that has timed out. */
+  @Test
+  void handshakesOfTwelveSecondsStillElectAController() {
+    start(Map.of());
+    NODES.forEach(cluster::kill);
+    for (int node : NODES) {
+      cluster.link(node, next(node)).slowHandshakesBy(12_000 * MS_NS);
+      cluster.link(next(node), node).slowHandshakesBy(12_000 * MS_NS);
+    }
+    NODES.stream()
+        .map(node -> cluster.begin(node, Map.of()))
+        .toList()
+        .forEach(
+            it -> {
+              assertThat(cluster.world().runUntil(it::isDone, 600_000 * MS_NS)).isTrue();
+              assertThat(it).isCompleted();
+            });
+  }
+
+  private void isolate(int node) {
+    for (int other : List.of(next(node), next(next(node)))) {
+      cluster.link(node, other).cut();
+      cluster.link(other, node).cut();
+    }
   }
 
   @ParameterizedTest
@@ -350,12 +282,13 @@ class HungNodeTest {
     ReplicatedTopic topic = ReplicatedTopic.withMinInSync(2);
     topic.produce(1);
     topic.cluster.link(2, 1).cut();
-    topic.pass(5);
+    topic.tryProduce();
+    topic.pass(9);
     assertThat(topic.partition().isr()).containsExactly(1, 3);
 
     topic.cluster.link(3, 1).cut();
-    topic.pass(8);
-
+    topic.tryProduce();
+    topic.pass(9);
     assertThat(topic.partition().isr()).containsExactlyInAnyOrder(2, 3);
     topic.produce(1);
   }

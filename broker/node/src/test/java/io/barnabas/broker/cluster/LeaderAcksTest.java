@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.Topics;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.simulated.SimulatedLink;
 import java.util.List;
@@ -13,22 +14,40 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Broker 1 leads the topics t and safe. Clients still reach it while it is cut off from others. */
+/**
+ * Broker 1 leads a topic that is written with acks=1. Clients still reach it while it is cut off
+ * from others.
+ */
 @Tag("slow")
 class LeaderAcksTest {
-  private final ReplicatedTopic topic = ReplicatedTopic.withMinInSync(2);
+  /** A follower gets one batch with each fetch. */
+  private final ReplicatedTopic topic =
+      new ReplicatedTopic(
+          Map.of("min.insync.replicas", "2"),
+          Map.of("replica.fetch.max.bytes", "100", "log.disk.reserve.bytes", "50000000"));
 
-  private void produceWithLeaderAck(int count) {
-    for (int i = 0; i < count; i++) {
-      ProduceResponse response =
-          topic.cluster.connect(1).ask(9, Topics.request(1, "t", Map.of(0, topic.nextBatch())));
-      if (response.responses().getFirst().partitionResponses().getFirst().errorCode() == 0) {
+  /** Writes to whoever leads, and again after an error. */
+  private void produce(int count, int pauseMs) {
+    for (int end = topic.acknowledged.size() + count; topic.acknowledged.size() < end; ) {
+      if (write(topic.partition().leader()) == ErrorCode.NONE) {
         topic.acknowledged.add("value-%04d".formatted(topic.acknowledged.size()));
       }
-      topic.cluster.world().runFor(ReplicatedTopic.SECOND_NS / 10);
+      topic.cluster.world().runFor(pauseMs * 1_000_000L);
     }
+  }
+
+  private ErrorCode write(int node) {
+    ProduceResponse response =
+        topic.cluster.connect(node).ask(9, Topics.request(1, "t", Map.of(0, topic.nextBatch())));
+    return Topics.error(response.responses().getFirst().partitionResponses().getFirst());
+  }
+
+  /** The followers need about eight seconds for it. */
+  private void burstOverSlowLinks(int leader) {
+    IntStream.rangeClosed(1, 3).forEach(it -> topic.cluster.link(leader, it).slowBy(100_000_000));
+    produce(80, 1);
   }
 
   private List<SimulatedLink> cutOff(boolean fromController) {
@@ -42,34 +61,68 @@ class LeaderAcksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aCutThatKafkaSitsOutLosesNoRecordAndMovesOnlyOtherTopics(boolean fromController) {
-    topic.create("safe", Map.of("min.insync.replicas", "2"));
-    topic.pass(10);
-    produceWithLeaderAck(10);
+  @CsvSource({"true, 6", "false, 6", "false, 20"})
+  void aCutThatKafkaSitsOutMovesNothing(boolean fromController, int seconds) {
+    produce(10, 100);
     List<SimulatedLink> links = cutOff(fromController);
-    produceWithLeaderAck(60);
-    assertThat(topic.partitionLedBy("safe", 1)).isNegative();
+    produce(10 * seconds, 100);
     links.forEach(SimulatedLink::heal);
 
-    assertThat(topic.acknowledged).hasSizeGreaterThan(20);
+    topic.assertHealed();
+    assertThat(topic.partition().leaderEpoch()).isZero();
+  }
+
+  @Test
+  void aLeaderThatHasLostOnlyTheControllerLearnsOfItsSuccessorFromIt() {
+    topic.cluster.link(1, SimulatedCluster.CONTROLLER).cut();
+    topic.cluster.await(() -> topic.partition().leader() == 2);
+    ErrorCode _ = write(1);
+    topic.pass(4);
+
+    assertThat(write(1)).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+  }
+
+  @Test
+  void aStalledLeaderGoesOnceItsFollowersHaveCaughtUp() {
+    burstOverSlowLinks(1);
+    topic.cluster.stallSyncs(1, 25 * ReplicatedTopic.SECOND_NS);
+    produce(1, 0);
+    assertThat(topic.partition().leader()).isEqualTo(2);
+
+    topic.pass(25);
     topic.assertHealed();
   }
 
   @Test
-  void aKilledLeaderIsReplacedAtOnce() {
-    produceWithLeaderAck(10);
-    topic.cluster.kill(1);
-    topic.pass(1);
-    assertThat(topic.partition().leader()).isEqualTo(2);
+  void aFullLeaderGoesOnceItsFollowersHaveCaughtUp() {
+    burstOverSlowLinks(1);
+    topic.disk(1).setCapacity(40_000_000);
+    topic.cluster.await(() -> topic.partition().leader() == 2);
+
+    topic.disk(1).setCapacity(Long.MAX_VALUE);
+    topic.assertHealed();
   }
 
   @Test
-  void aTopicIsForgottenAfterTwoMinutes() {
-    produceWithLeaderAck(1);
-    topic.pass(121);
-    cutOff(false);
-    topic.pass(6);
+  void aShutdownWaitsForTheFollowers() {
+    burstOverSlowLinks(1);
+    topic.stop(1);
+    topic.start(1);
+
+    topic.assertHealed();
+  }
+
+  /** The controller checks the balance every 20 s. */
+  @Test
+  void leadershipReturnsOnlyWhenThePreferredReplicaHasEverything() {
+    topic.stop(1);
+    topic.start(1);
+    topic.cluster.await(() -> topic.partition().isr().size() == 3);
+    burstOverSlowLinks(2);
+    produce(400, 100);
     assertThat(topic.partition().leader()).isEqualTo(2);
+
+    topic.cluster.await(() -> topic.partition().leader() == 1);
+    topic.assertHealed();
   }
 }

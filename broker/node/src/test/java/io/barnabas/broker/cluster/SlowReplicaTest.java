@@ -237,35 +237,20 @@ class SlowReplicaTest {
     start(3, 2);
     int led = partitions().stream().map(PartitionImage::leader).toList().indexOf(1);
     long next = new Topics(leader(led)).produce("busy", led, Topics.batch(10)).baseOffset() + 1;
-    slow(1, 5_000);
+    slow(1, 20_000);
     long startNs = cluster.world().nowNs();
 
     var response = new Topics(leader(led)).produce("busy", led, Topics.batch(10));
 
     assertThat(response.errorCode()).isZero();
     assertThat(response.baseOffset()).isEqualTo(next);
-    assertThat(cluster.world().nowNs() - startNs).isLessThan(1_000 * MS_NS);
+    assertThat(cluster.world().nowNs() - startNs).isBetween(5_000 * MS_NS, 6_000 * MS_NS);
     pass(100);
     assertOut(1);
     cluster.kill(1);
     pass(1_000);
     assertThat(new Topics(leader(led)).produce("busy", led, Topics.batch(10)).baseOffset())
         .isEqualTo(next + 1);
-  }
-
-  @Test
-  void aStallThatEndsSoonMakesTheNextVerdictSlower() {
-    cluster = SimulatedQuorum.ofVoters(new SimulatedWorld(8, SHORT_STALLS), 3);
-    start(3, 2);
-    stallFor(1, 550);
-    writeFor(20);
-    assertAllIn();
-    List<PartitionImage> before = partitions();
-
-    stallFor(1, 550);
-    writeFor(5);
-
-    assertThat(partitions()).isEqualTo(before);
   }
 
   @Test
@@ -426,6 +411,7 @@ class SlowReplicaTest {
 
   @Test
   void followersOnOrdinarySlowDisksShareTheirSyncs() {
+    cluster = SimulatedQuorum.ofVoters(new SimulatedWorld(8, NO_STALLS), 3);
     start(3, 2);
     var wide = new CreatableTopic().name("wide").numPartitions(24).replicationFactor((short) 3);
     cluster.connect(1).ask(7, new CreateTopicsRequest().topics(List.of(wide)));
@@ -450,5 +436,52 @@ class SlowReplicaTest {
       waitedNs += cluster.world().nowNs() - startNs;
     }
     assertThat(waitedNs / 8 / MS_NS).isLessThan(400);
+  }
+
+  private int leaderChanges() {
+    return partitions().stream().mapToInt(PartitionImage::leaderEpoch).sum();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void aStalledNodeStopsFollowingAtOnceAndLeadsOn(int node) {
+    witness = node % 3 + 1;
+    start(3, 2);
+    stallFor(node, 1_000);
+    assertThat(partitions()).allMatch(it -> it.isr().contains(node) == (it.leader() == node));
+
+    writeFor(20);
+    stallFor(node, 4_800);
+    writeFor(20);
+    assertAllIn();
+    assertThat(leaderChanges()).isZero();
+  }
+
+  @Test
+  void leadershipReturnsOnceAndMinutesLater() {
+    start(3, 2);
+    pass(280_000); // the first check of the balance comes just after the stall
+    stallFor(1, 7_000);
+    writeFor(120);
+    assertAllIn();
+    assertThat(leaderChanges()).isEqualTo(2);
+
+    pass(600_000);
+    assertThat(partitions()).allMatch(it -> it.leader() == it.replicas().getFirst());
+    assertThat(leaderChanges()).isEqualTo(4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2,3", "3,2"})
+  void itReturnsBeforeAPeerShutsDownButIsNotElected(int stopping, int other) {
+    witness = other;
+    start(3, 2);
+    slow(1, 300);
+    writeFor(15);
+    assertOut(1);
+
+    cluster.stop(stopping);
+    assertOut(stopping);
+    assertThat(partitions()).allMatch(it -> it.leader() == other);
   }
 }

@@ -17,6 +17,7 @@ import io.barnabas.protocol.message.AddPartitionsToTxnRequest;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTransaction;
 import io.barnabas.protocol.message.AddPartitionsToTxnResponse;
+import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.ConsumerGroupDescribeRequest;
 import io.barnabas.protocol.message.ConsumerGroupDescribeResponse;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
@@ -185,6 +186,32 @@ class StaleReadTest {
     cluster.world().runFor(1_000 * MS_NS);
 
     assertThat(requests).allSatisfy(it -> assertThat(it.error(old)).isEqualTo(it.refusal()));
+  }
+
+  /** Node 1 misses a reassignment to node 4, which it knows as no replica. */
+  @Test
+  void stoppedFollowersAreNoProofWhileAnotherBrokerLeads() {
+    SimulatedCluster cluster = start(Map.of());
+    cluster.start(4);
+    cluster.world().runFor(1_000 * MS_NS);
+    WireClient old = cluster.connect(1);
+    cluster.link(1, SimulatedCluster.CONTROLLER).cut();
+    cluster.link(SimulatedCluster.CONTROLLER, 1).cut();
+    cluster.await(() -> commit(cluster.connect(2), 473) == NONE);
+
+    var move =
+        new AlterPartitionReassignmentsRequest.ReassignablePartition().replicas(List.of(4, 2, 3));
+    var topic =
+        new AlterPartitionReassignmentsRequest.ReassignableTopic()
+            .name(InternalTopics.OFFSETS)
+            .partitions(List.of(move));
+    cluster.connect(2).ask(0, new AlterPartitionReassignmentsRequest().topics(List.of(topic)));
+    cluster.world().runFor(3_000 * MS_NS);
+    cluster.stop(2);
+    cluster.stop(3);
+    cluster.await(() -> commit(cluster.connect(4), 474) == NONE);
+
+    assertThat(fetch(old).errorCode()).isEqualTo(NOT_COORDINATOR.code());
   }
 
   @ParameterizedTest

@@ -33,6 +33,7 @@ import io.barnabas.metadata.controller.Command.UpdateFeatures;
 import io.barnabas.metadata.controller.node.ControllerRegistry;
 import io.barnabas.metadata.controller.node.FeatureUpdate;
 import io.barnabas.metadata.controller.node.ReplicaDirectories;
+import io.barnabas.metadata.election.BrokerReports;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.EffectiveConfig;
@@ -66,7 +67,8 @@ record CommandHandler(
     Clock clock,
     ResourceBudget budget,
     StateMemory memory,
-    IntPredicate isVoter) {
+    IntPredicate isVoter,
+    BrokerReports reports) {
 
   /** The result has the type of the command's response, which the compiler can't see. */
   @SuppressWarnings("unchecked")
@@ -230,7 +232,7 @@ record CommandHandler(
   }
 
   private Elections elections(ClusterImage image) {
-    return new Elections(broker, image);
+    return new Elections(broker, image, reports);
   }
 
   private BrokerRegistry brokers(ClusterImage image) {

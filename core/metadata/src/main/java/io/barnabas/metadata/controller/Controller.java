@@ -10,6 +10,7 @@ import io.barnabas.environment.Stages;
 import io.barnabas.metadata.ControllerResult;
 import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.controller.node.QuorumFeatures;
+import io.barnabas.metadata.election.BrokerReports;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
@@ -100,7 +101,8 @@ public final class Controller implements ControllerLink {
             shard.clock(),
             shard.budget(),
             shard.stateMemory(),
-            store::isVoter);
+            store::isVoter,
+            new BrokerReports(shard.clock()));
     this.nodeId = broker.nodeId();
     this.snapshotBytes = broker.storage().metadataSnapshotBytes();
     this.image = ClusterImage.empty(clusterId);
@@ -193,6 +195,11 @@ public final class Controller implements ControllerLink {
   /** The rules for elections on the current image. */
   public Elections elections() {
     return new Elections(handler.broker(), image);
+  }
+
+  /** What elections go by, beside the image. */
+  public BrokerReports reports() {
+    return handler.reports();
   }
 
   /** Tells of every image from now on. */

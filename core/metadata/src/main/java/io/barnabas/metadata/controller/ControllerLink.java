@@ -26,6 +26,11 @@ public interface ControllerLink {
   /** The disk of this node's metadata log has stalled, and the other nodes' disks work. */
   default void onDiskStalled() {}
 
+  /** Whether this node's metadata log has failed or hangs, so that the image stands still. */
+  default boolean isDeaf() {
+    return false;
+  }
+
   /** Takes no more commands. */
   CompletionStage<Void> close();
 }

@@ -7,6 +7,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.IsrChangeReason;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AlterPartitionRequest;
 import io.barnabas.protocol.message.AlterPartitionRequest.BrokerState;
@@ -15,6 +16,7 @@ import io.barnabas.protocol.metadata.NoOpRecord;
 import io.barnabas.protocol.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Decides AlterPartition: a leader says which replicas are in sync with it (KIP-497). */
@@ -71,9 +73,18 @@ final class InSyncAlteration {
     if (error != ErrorCode.NONE) {
       return answer.errorCode(error.code());
     }
-    PartitionImage after = change(topic, wish);
+    int number = wish.partitionIndex();
+    Optional<IsrChangeReason> reason = IsrChangeReason.in(wish.unknownTaggedFields());
+    Optional<PartitionChangeRecord> record =
+        reason.isPresent()
+            ? elections.askedFor(topic, number, members(wish), reason.get())
+            : elections.withInSync(topic, number, members(wish));
+    if (reason.isPresent() && record.isEmpty()) {
+      return answer.errorCode(ErrorCode.INELIGIBLE_REPLICA.code());
+    }
+    PartitionImage after = change(topic, wish, record);
     if (after.leader() != asker) {
-      // The change has ended a move of the partition, and the asker is not among its replicas.
+      // The asker has handed over, or the change has ended a move of the partition away from it.
       return answer.errorCode(ErrorCode.NEW_LEADER_ELECTED.code());
     }
     return answer
@@ -84,19 +95,15 @@ final class InSyncAlteration {
         .partitionEpoch(after.partitionEpoch());
   }
 
-  private PartitionImage change(TopicImage topic, AlterPartitionRequest.PartitionData wish) {
+  private PartitionImage change(
+      TopicImage topic,
+      AlterPartitionRequest.PartitionData wish,
+      Optional<PartitionChangeRecord> election) {
     int number = wish.partitionIndex();
     PartitionImage before = topic.partitions().get(number);
     PartitionChangeRecord record =
-        elections
-            .withInSync(topic, number, members(wish))
-            .orElseGet(() -> new PartitionChangeRecord().topicId(topic.id()).partitionId(number));
-    Demotion.successorIn(wish).stream()
-        .filter(before.changedBy(record).isr()::contains)
-        .forEach(record::leader);
-    if (Demotion.needsNewEpoch(wish)) {
-      record.leader(before.changedBy(record).leader());
-    }
+        election.orElseGet(
+            () -> new PartitionChangeRecord().topicId(topic.id()).partitionId(number));
 
     if (wish.leaderRecoveryState() != before.leaderRecoveryState()) {
       record.leaderRecoveryState(wish.leaderRecoveryState());
@@ -143,7 +150,8 @@ final class InSyncAlteration {
     if (!isSet
         || !partition.replicas().containsAll(members)
         || members.isEmpty()
-        || !(members.contains(partition.leader()) || Demotion.is(wish))
+        || !(members.contains(partition.leader())
+            || IsrChangeReason.in(wish.unknownTaggedFields()).isPresent())
         || (isRecovering && (members.size() > 1 || partition.leaderRecoveryState() == 0))) {
       return ErrorCode.INVALID_REQUEST;
     }

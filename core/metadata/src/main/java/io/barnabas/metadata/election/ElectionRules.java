@@ -6,6 +6,7 @@ import java.util.function.IntPredicate;
  * What an election goes by.
  *
  * @param inService whether a broker can lead now
+ * @param isSlow whether a broker leads only if no other can
  * @param forgetful a broker that may have lost the end of its logs, and so is not eligible to lead
  *     what others have; {@link #NOBODY} if all remember
  * @param minInsyncReplicas below this many in sync, those that were in sync last stay eligible
@@ -15,6 +16,7 @@ import java.util.function.IntPredicate;
  */
 record ElectionRules(
     IntPredicate inService,
+    IntPredicate isSlow,
     int forgetful,
     int minInsyncReplicas,
     boolean keepsEligible,
@@ -24,11 +26,11 @@ record ElectionRules(
 
   ElectionRules preferringFirst() {
     return new ElectionRules(
-        inService, forgetful, minInsyncReplicas, keepsEligible, true, allowsUnclean);
+        inService, isSlow, forgetful, minInsyncReplicas, keepsEligible, true, allowsUnclean);
   }
 
   ElectionRules allowingUnclean() {
     return new ElectionRules(
-        inService, forgetful, minInsyncReplicas, keepsEligible, prefersFirst, true);
+        inService, isSlow, forgetful, minInsyncReplicas, keepsEligible, prefersFirst, true);
   }
 }

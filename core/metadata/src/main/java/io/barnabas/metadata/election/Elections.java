@@ -9,6 +9,7 @@ import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.ReplicaSet;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.IsrChangeReason;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.PartitionChangeRecord;
 import io.barnabas.protocol.primitive.Uuid;
@@ -30,11 +31,18 @@ public final class Elections {
   private final ClusterImage image;
   private final BrokerConfig statics;
   private final boolean keepsEligible;
+  private final @Nullable BrokerReports reports;
 
   /**
    * @param statics the configs that the controller was started with
    */
   public Elections(BrokerConfig statics, ClusterImage image) {
+    this(statics, image, null);
+  }
+
+  /** Also goes by what the brokers have told the active controller. */
+  public Elections(BrokerConfig statics, ClusterImage image, @Nullable BrokerReports reports) {
+    this.reports = reports;
     this.image = image;
     this.statics = statics;
     Short level = image.features().get(KnownFeature.ELIGIBLE_LEADER_REPLICAS_VERSION.featureName());
@@ -120,13 +128,34 @@ public final class Elections {
     ReplicaSet replicas = topic.partitions().get(number).replicaSet();
     boolean isReassigned = !replicas.adding().isEmpty() || !replicas.removing().isEmpty();
     long others = replicas.isr().stream().filter(allBut(broker).and(isFit)::test).count();
-    int minimum = Math.clamp(rules(topic).minInsyncReplicas(), 1, replicas.replicas().size());
+    int minimum = minimumOf(topic, number);
     return switch (remainder) {
       case TWO ->
           (!isReassigned || replicas.removing().contains(broker)) && others >= Math.max(2, minimum);
       case MINIMUM -> others >= minimum;
       case ONE -> others >= 1;
     };
+  }
+
+  private int minimumOf(TopicImage topic, int number) {
+    int replicas = topic.partitions().get(number).replicas().size();
+    return Math.clamp(rules(topic).minInsyncReplicas(), 1, replicas);
+  }
+
+  /** The change that a leader asks for with a reason. Empty if the reason does not hold. */
+  public Optional<PartitionChangeRecord> askedFor(
+      TopicImage topic, int number, List<Integer> inSync, IsrChangeReason reason) {
+    PartitionImage partition = topic.partitions().get(number);
+    Optional<PartitionChangeRecord> change =
+        switch (reason) {
+          case RETURN -> preferred(topic, number);
+          case DISK -> withInSync(topic, number, inSync);
+          case CUT ->
+              reports != null && reports.confirmCut(partition, inSync, minimumOf(topic, number))
+                  ? withInSync(topic, number, inSync)
+                  : Optional.empty();
+        };
+    return change.filter(it -> it.leader() != PartitionImage.NO_LEADER);
   }
 
   private static boolean counts(PartitionImage partition, int broker, int forgetful) {
@@ -249,6 +278,7 @@ public final class Elections {
     TopicConfig configs = EffectiveConfig.ofTopic(statics, image, topic.name());
     return new ElectionRules(
         inService,
+        id -> reports != null && reports.hasSlowDisk(id),
         forgetful,
         configs.minInsyncReplicas(),
         keepsEligible,

@@ -9,9 +9,9 @@ import java.util.Optional;
 
 /**
  * Decides a partition's next state, given who is in sync: who stays eligible to lead, and who
- * leads. The leader stays if it can; else the first of the replicas that is in sync takes over;
- * with none in sync the first that is eligible; then who led last. Whoever was not in sync when
- * elected is the only one in sync afterwards.
+ * leads. The leader stays if it can; else the first of the replicas that is in sync takes over, but
+ * one with a slow disk last; with none in sync the first that is eligible; then who led last.
+ * Whoever was not in sync when elected is the only one in sync afterwards.
  */
 final class PartitionElection {
   /** Tells a leader that it may lack what others had (KIP-704). */
@@ -136,7 +136,10 @@ final class PartitionElection {
     if (isFit(before.leader())) {
       return before.leader();
     }
-    return replicas.stream().filter(this::isFit).findFirst().orElseGet(this::electUncleanly);
+    return replicas.stream()
+        .filter(this::isFit)
+        .min(Comparator.comparing(rules.isSlow()::test))
+        .orElseGet(this::electUncleanly);
   }
 
   private boolean isFit(int replica) {

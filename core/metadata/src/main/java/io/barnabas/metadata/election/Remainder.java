@@ -9,6 +9,6 @@ public enum Remainder {
   TWO,
   /** {@code min.insync.replicas}. */
   MINIMUM,
-  /** Any replica, as in Kafka after {@code replica.lag.time.max.ms}. */
+  /** Any replica. For a disk that has hung for so long that it counts as failed. */
   ONE
 }

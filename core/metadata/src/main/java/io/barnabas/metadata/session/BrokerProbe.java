@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * machine that does not answer says nothing about it. To be used on one shard.
  */
 public final class BrokerProbe {
-  private static final long PATIENCE_MS = FailureDetection.FAST_SESSION_MS;
+  private static final long PATIENCE_MS = 2_000;
 
   /** A process that dies closes one socket after the other. */
   private static final long RETRY_MS = 20;

@@ -1,18 +1,15 @@
 package io.barnabas.metadata.session;
 
-import io.barnabas.environment.EarlyVerdict;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.TreeSet;
 
 /** The active controller's liveness state for one broker registration. */
 final class BrokerSession {
   /** The connection id of the broker in the controller's own process. */
   static final long IN_PROCESS = Long.MIN_VALUE;
 
-  private static final long LATE_HEARTBEAT_MS =
-      FailureDetection.FAST_HEARTBEAT_MS + EarlyVerdict.LATE_JUDGE_MS;
   private static final long NO_CONNECTION = Long.MIN_VALUE + 1;
 
   /**
@@ -22,11 +19,6 @@ final class BrokerSession {
   static final int MAX_DUPLICATES = 16;
 
   private final long epoch;
-  private final boolean isFast;
-  private final EarlyVerdict verdict;
-
-  /** On the reports of other brokers. Trouble on the way to the controller does not slow it. */
-  private final EarlyVerdict cutVerdict;
 
   /**
    * Incarnations whose registration was rejected. They become duplicates once a later heartbeat
@@ -35,11 +27,6 @@ final class BrokerSession {
   private final Set<Uuid> rejected = new HashSet<>();
 
   private final Set<Uuid> duplicates = new HashSet<>();
-  private long ageMs;
-  private long progressAtMs;
-  private long stalledMs;
-  private boolean wasCaughtUp = true;
-  private boolean isBarred;
   private long appliedOffset = -1;
   private long handOverOffset = Long.MAX_VALUE;
 
@@ -48,9 +35,6 @@ final class BrokerSession {
 
   private long sinceHeartbeatMs;
 
-  /** Time since the last heartbeat that came late. */
-  private long punctualMs = Long.MAX_VALUE / 2;
-
   private long heartbeats;
   private int unansweredHeartbeats;
 
@@ -58,38 +42,23 @@ final class BrokerSession {
   private long connection = NO_CONNECTION;
 
   private boolean isFencing;
-  private boolean isDemoted;
   private boolean isConfirming;
-  private boolean isPredecessor;
   private boolean isProbed;
   private boolean isProbedAlive;
 
   /** False if the broker's listener has refused every probe, as it may behind NAT. */
   private boolean isReachable;
 
-  /** A probe was refused, and no heartbeat has come since. */
+  /** A probe was refused, and the broker has shown no sign of life since. */
   private boolean isRefused;
 
-  /**
-   * @param isFast whether the broker and this controller have opted in to early verdicts
-   */
-  BrokerSession(long epoch, boolean isFast, Supplier<EarlyVerdict> verdicts) {
+  private long refusedMs;
+
+  /** The brokers to which this one is to give their preferred leaderships back. */
+  private Set<Integer> returns = new TreeSet<>();
+
+  BrokerSession(long epoch) {
     this.epoch = epoch;
-    this.isFast = isFast;
-    verdict = verdicts.get();
-    cutVerdict = verdicts.get();
-  }
-
-  boolean isFast() {
-    return isFast;
-  }
-
-  EarlyVerdict verdict() {
-    return verdict;
-  }
-
-  EarlyVerdict cutVerdict() {
-    return cutVerdict;
   }
 
   boolean isInProcess() {
@@ -113,11 +82,6 @@ final class BrokerSession {
     return sinceHeartbeatMs;
   }
 
-  /** Whether no heartbeat has been late for so long. A broker with Kafka's interval never is. */
-  boolean isPunctualFor(long ms) {
-    return !isFast || (punctualMs >= ms && sinceHeartbeatMs < LATE_HEARTBEAT_MS);
-  }
-
   /** Whether the broker has sent a heartbeat to this controller. */
   boolean isHeard() {
     return heartbeats > 0;
@@ -136,17 +100,8 @@ final class BrokerSession {
     return isProbed;
   }
 
-  boolean isPredecessor() {
-    return isPredecessor;
-  }
-
   boolean isRefused() {
     return isRefused;
-  }
-
-  /** Whether this broker shows that the controller's probes can reach other machines. */
-  boolean provesProbes() {
-    return isProbedAlive && connection >= 0;
   }
 
   /**
@@ -165,7 +120,7 @@ final class BrokerSession {
     return !isReachable && connection >= 0 && Long.bitCount(heartbeats) == 1;
   }
 
-  /** Whether a probe of another broker is to confirm this one's death. */
+  /** Whether probes are under way that are to confirm this broker's death. */
   boolean isConfirming() {
     return isConfirming;
   }
@@ -174,15 +129,12 @@ final class BrokerSession {
     isConfirming = confirms;
   }
 
-  void markPredecessor() {
-    isPredecessor = true;
-  }
-
   void onProbed(BrokerProbe.Result result) {
     isProbed = true;
     isProbedAlive |= result == BrokerProbe.Result.ALIVE;
     isReachable |= result != BrokerProbe.Result.GONE;
-    isRefused |= result == BrokerProbe.Result.GONE;
+    isRefused =
+        result == BrokerProbe.Result.GONE || (isRefused && result != BrokerProbe.Result.ALIVE);
   }
 
   /** Called when a listener that this node reached before its election now refuses connections. */
@@ -210,16 +162,12 @@ final class BrokerSession {
     return duplicates.contains(incarnation);
   }
 
-  void onHeartbeat(long by) {
+  void onHeartbeat(long by, long metadataOffset) {
+    appliedOffset = metadataOffset;
     isReachable &= !isRefused || connection != NO_CONNECTION;
     isRefused = false;
     connection = by;
     duplicates.addAll(rejected);
-    if (isHeard() || isFencing || isDemoted) {
-      verdict.onRecovery(Math.max(silentMs, sinceHeartbeatMs));
-    }
-    punctualMs = isHeard() && sinceHeartbeatMs >= LATE_HEARTBEAT_MS ? 0 : punctualMs;
-    isDemoted &= stalledMs > 0;
     sinceHeartbeatMs = 0;
     heartbeats++;
     unansweredHeartbeats++;
@@ -236,46 +184,24 @@ final class BrokerSession {
     isFencing = true;
   }
 
-  void onDemoted() {
-    isDemoted = true;
-  }
-
-  /** Whether the broker was taken out of the ISRs that can spare it, and has not recovered. */
-  boolean isDemoted() {
-    return isDemoted;
-  }
-
-  void keepFencedWhileStalled() {
-    isBarred = true;
-  }
-
-  /** Whether the broker's heartbeats must not unfence it. */
-  boolean isBarred() {
-    return isBarred;
-  }
-
   /** Whether fencing was requested since the last heartbeat. */
   boolean isFencing() {
     return isFencing;
   }
 
-  /**
-   * Makes the broker get fenced sooner, without freeing its id for a new registration any sooner.
-   */
-  void shortenBy(long ms) {
-    silentMs += ms;
+  /** Whether this broker has sent a heartbeat since another's listener began to refuse. */
+  boolean hasOutlived(BrokerSession refused) {
+    return isHeard() && sinceHeartbeatMs < refused.refusedMs;
   }
 
-  /** Records the broker's applied metadata offset, given the current committed offset. */
-  void onMetadataOffset(long applied, long committed) {
-    boolean hasProgressed = applied != appliedOffset || applied >= committed;
-    if (hasProgressed || wasCaughtUp) {
-      progressAtMs = ageMs;
-    }
-    isBarred &= !hasProgressed;
-    appliedOffset = applied;
-    wasCaughtUp = applied >= committed;
-    stalledMs = ageMs - progressAtMs;
+  void askToReturn(int preferred) {
+    returns.add(preferred);
+  }
+
+  Set<Integer> takeReturns() {
+    Set<Integer> taken = returns;
+    returns = new TreeSet<>();
+    return taken;
   }
 
   boolean hasApplied(long offset) {
@@ -292,19 +218,11 @@ final class BrokerSession {
   }
 
   /**
-   * For how long its heartbeats have shown the broker behind the metadata log, without progress.
-   */
-  long stalledMs() {
-    return stalledMs;
-  }
-
-  /**
    * Advances time. Silence is not counted while a heartbeat waits for the controller's disk,
    * because the broker sends no other heartbeat meanwhile.
    */
-  void pass(long ms, boolean isFenced) {
-    ageMs += isFenced ? 0 : ms;
-    punctualMs += ms;
+  void pass(long ms) {
+    refusedMs = isRefused ? refusedMs + ms : 0;
     if (unansweredHeartbeats == 0) {
       silentMs += ms;
       sinceHeartbeatMs += ms;

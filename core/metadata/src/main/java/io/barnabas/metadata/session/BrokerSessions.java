@@ -1,12 +1,13 @@
 package io.barnabas.metadata.session;
 
 import io.barnabas.environment.Defects;
-import io.barnabas.environment.EarlyVerdict;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
 import io.barnabas.environment.Tasks;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
+import io.barnabas.metadata.election.BrokerReport;
+import io.barnabas.metadata.election.BrokerReports;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.BrokerRegistration.Endpoint;
 import io.barnabas.metadata.image.ClusterImage;
@@ -17,10 +18,8 @@ import io.barnabas.protocol.message.BrokerHeartbeatResponse;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import io.barnabas.protocol.primitive.Uuid;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,9 +33,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Listens for the heartbeats of brokers in other processes, and fences those that are silent for
- * too long. One whose connections close is probed: if a listener that worked refuses now, its
- * process is dead, and it is fenced at once. {@link BrokerJudge} may act before a session has
- * expired. To be used on the controller's shard.
+ * their whole session, as Kafka does. Only a broker whose process is proven dead is fenced sooner.
+ * To be used on the controller's shard.
  */
 public final class BrokerSessions {
   private static final Logger log = LoggerFactory.getLogger(BrokerSessions.class);
@@ -46,10 +44,6 @@ public final class BrokerSessions {
 
   private static final long MS_NS = 1_000_000;
   private static final long TICK_MS = 100;
-  private static final String DEAD = "its listener refuses connections";
-
-  /** What is left of its session to a broker whose silence has caused the election. */
-  private static final long GRACE_MS = 500;
 
   /** By Kafka's defaults. A controller does not know the interval that a broker was given. */
   private static final int HEARTBEATS_PER_SESSION = 4;
@@ -58,7 +52,7 @@ public final class BrokerSessions {
   private final Controller controller;
   private final long timeoutMs;
   private final BrokerProbe probe;
-  private final boolean shortensSessions;
+  private final BrokerReports reports;
   private final Map<Integer, BrokerSession> sessions = new HashMap<>();
   private final Map<Long, Integer> followers = new HashMap<>();
   private final Map<Integer, Long> heartbeatNs = new HashMap<>();
@@ -67,33 +61,21 @@ public final class BrokerSessions {
   private final Map<Integer, Set<Uuid>> starting = new HashMap<>();
 
   private final ReachedBrokers reached;
+  private final Witnesses witnesses;
   private Tasks tasks;
-  private BrokerJudge judge;
   private boolean isTicking;
   private long tickedNs;
   private long followedNs;
 
-  /**
-   * @param shortensSessions see {@link FailureDetection#shortensSessions}
-   */
-  public BrokerSessions(
-      Shard shard,
-      Controller controller,
-      long timeoutMs,
-      BrokerProbe probe,
-      boolean shortensSessions) {
-    this.shortensSessions = shortensSessions;
+  public BrokerSessions(Shard shard, Controller controller, long timeoutMs, BrokerProbe probe) {
     this.shard = shard;
     this.controller = controller;
     this.timeoutMs = timeoutMs;
     this.probe = probe;
+    this.reports = controller.reports();
     this.reached = new ReachedBrokers(probe);
+    this.witnesses = new Witnesses(controller, probe, this::sessionOf);
     this.tasks = new Tasks(shard);
-    this.judge = newJudge();
-  }
-
-  private BrokerJudge newJudge() {
-    return new BrokerJudge(shard.clock(), controller, timeoutMs, sessions, this::fence);
   }
 
   /** Learns from now on whose listeners this node reaches, for the time when it is elected. */
@@ -125,8 +107,7 @@ public final class BrokerSessions {
   private void fenceIfUnheard(
       BrokerRegistration broker, CompletionStage<BrokerProbe.Result> probed) {
     BrokerSession session = sessionOf(broker);
-    long intervalMs =
-        isFast(broker) ? FailureDetection.FAST_HEARTBEAT_MS : timeoutMs / HEARTBEATS_PER_SESSION;
+    long intervalMs = timeoutMs / HEARTBEATS_PER_SESSION;
     Runnable decision =
         () -> {
           if (session.isRefused() && !session.isHeard()) {
@@ -145,7 +126,6 @@ public final class BrokerSessions {
   public void onPredecessor(int node, CompletionStage<Boolean> isGone) {
     BrokerSession session = sessions.get(node);
     if (session != null) {
-      session.markPredecessor();
       Stages.onSuccess(
           isGone,
           refuses -> {
@@ -154,17 +134,6 @@ public final class BrokerSessions {
               fenceIfDead(node, session);
             }
           });
-    }
-  }
-
-  /**
-   * The active controller before this one fell silent: its broker has used up most of a session.
-   */
-  public void onSilentPredecessor(int node) {
-    BrokerRegistration broker = controller.image().brokers().get(node);
-    if (broker != null && isFast(broker)) {
-      sessionOf(broker).markPredecessor();
-      sessionOf(broker).shortenBy(FailureDetection.FAST_SESSION_MS - GRACE_MS);
     }
   }
 
@@ -249,15 +218,15 @@ public final class BrokerSessions {
   public CompletionStage<BrokerHeartbeatResponse> heartbeat(
       BrokerHeartbeatRequest request, long connection) {
     CompletionStage<BrokerHeartbeatResponse> response =
-        controller.submit(
-            new Command.BrokerHeartbeat(isBarred(request) ? request.wantFence(true) : request));
+        controller.submit(new Command.BrokerHeartbeat(request));
     BrokerRegistration broker = controller.image().brokers().get(request.brokerId());
     if (broker == null || broker.epoch() != request.brokerEpoch() || !controller.isLeading()) {
       return response.whenComplete((_, _) -> watch(request.brokerId()));
     }
     BrokerSession session = sessionOf(broker);
-    session.onHeartbeat(connection);
-    judge.onHeartbeat(request);
+    session.onHeartbeat(connection, request.currentMetadataOffset());
+    Optional<BrokerReport> report = BrokerReport.in(request);
+    report.ifPresent(it -> onReport(broker.id(), it));
     if (session.isDueForProbe()) {
       note(broker, probe.probeOnce(broker));
     }
@@ -267,7 +236,33 @@ public final class BrokerSessions {
     }
     return response
         .whenComplete((_, _) -> session.onHeartbeatAnswered())
-        .thenApply(it -> it.shouldShutDown(it.shouldShutDown() && mayLeave(broker.id(), session)));
+        .thenApply(
+            it ->
+                it.shouldShutDown(it.shouldShutDown() && mayLeave(broker.id(), session))
+                    .unknownTaggedFields(
+                        report.stream()
+                            .map(_ -> BrokerReport.reply(session.takeReturns()))
+                            .toList()));
+  }
+
+  private void onReport(int broker, BrokerReport report) {
+    reports.add(broker, report);
+    for (int leader : report.unreachable()) {
+      Optional.ofNullable(sessions.get(leader)).ifPresent(it -> fenceIfDead(leader, it));
+    }
+  }
+
+  /**
+   * Has a leader hand over, with its next heartbeat, wherever another broker is preferred. Returns
+   * false if it can't do that, as Kafka's brokers can't.
+   */
+  boolean askToReturn(int leader, int preferred) {
+    BrokerSession session = sessions.get(leader);
+    if (session == null || !reports.hasReported(leader)) {
+      return false;
+    }
+    session.askToReturn(preferred);
+    return true;
   }
 
   /**
@@ -282,20 +277,6 @@ public final class BrokerSessions {
             .filter(BrokerRegistration::isInService)
             .flatMap(it -> Stream.ofNullable(sessions.get(it.id())))
             .allMatch(it -> it.hasApplied(handOver));
-  }
-
-  private boolean isBarred(BrokerHeartbeatRequest request) {
-    BrokerSession session = sessions.get(request.brokerId());
-    if (session == null || session.epoch() != request.brokerEpoch()) {
-      return false;
-    }
-    session.onMetadataOffset(request.currentMetadataOffset(), controller.image().offset());
-    return session.isBarred();
-  }
-
-  /** Whether a broker is in service, but should not be given the leadership of an ISR now. */
-  public boolean suspects(int broker, List<Integer> isr) {
-    return judge.suspects(broker, isr);
   }
 
   /** A heartbeat that came just before the election may be decided after it. */
@@ -314,11 +295,8 @@ public final class BrokerSessions {
     }
     BrokerSession session = sessions.get(broker.id());
     if (session == null || session.epoch() != broker.epoch()) {
-      session =
-          new BrokerSession(
-              broker.epoch(),
-              isFast(broker),
-              () -> new EarlyVerdict(shard.clock(), FailureDetection.FAST_SESSION_MS, timeoutMs));
+      session = new BrokerSession(broker.epoch());
+      reports.retain(id -> id != broker.id());
       sessions.put(broker.id(), session);
     }
     return session;
@@ -331,13 +309,12 @@ public final class BrokerSessions {
   private void tick() {
     long nowNs = shard.clock().monotonicNs();
     // A late tick means that this process was paused, and what brokers sent is still to be read.
-    long passedMs = (nowNs - tickedNs) / MS_NS;
-    long listenedMs = Math.min(passedMs, 2 * tickMs());
+    long listenedMs = Math.min((nowNs - tickedNs) / MS_NS, 2 * tickMs());
     tickedNs = nowNs;
     Map<Integer, BrokerRegistration> brokers = controller.image().brokers();
     sessions.keySet().retainAll(brokers.keySet());
     heartbeatNs.keySet().retainAll(brokers.keySet());
-    Defects.guard(() -> judge.review(passedMs - tickMs()));
+    reports.retain(brokers::containsKey);
     Defects.guardEach(brokers.values(), broker -> check(broker, listenedMs));
   }
 
@@ -349,12 +326,8 @@ public final class BrokerSessions {
       } else if (!broker.isFenced()) {
         fenceIfDead(broker.id(), session);
       }
-      session.pass(listenedMs, broker.isFenced());
+      session.pass(listenedMs);
     }
-  }
-
-  private boolean isFast(BrokerRegistration broker) {
-    return shortensSessions && FailureDetection.isFast(broker);
   }
 
   /**
@@ -424,46 +397,34 @@ public final class BrokerSessions {
         });
   }
 
-  /**
-   * A firewall that rejects this node's packets makes all brokers look dead, so another broker must
-   * first accept a probe.
-   */
+  /** Probes once more at the end, because the refusal may be over by then. */
   private void fenceIfDead(int id, BrokerSession session) {
-    if (sessions.get(id) != session
+    BrokerRegistration broker = controller.image().brokers().get(id);
+    if (broker == null
+        || broker.isFenced()
+        || sessions.get(id) != session
         || !session.isDead()
         || session.isFencing()
         || session.isConfirming()) {
       return;
     }
-    List<BrokerRegistration> others =
-        controller.image().brokers().values().stream()
-            .filter(it -> it.id() != id && it.isInService())
-            .filter(it -> sessionOf(it).isReachable() && !sessionOf(it).isInProcess())
-            .toList();
-    Optional<BrokerRegistration> witness =
-        others.stream()
-            .filter(it -> !sessionOf(it).isRefused())
-            .min(Comparator.comparingLong(it -> sessionOf(it).silentMs()));
-    if (others.isEmpty()) {
-      fence(id, DEAD);
-    }
-    witness.ifPresent(it -> confirmDeath(id, session, it));
-  }
-
-  private void confirmDeath(int id, BrokerSession session, BrokerRegistration witness) {
-    BrokerSession ofWitness = sessionOf(witness);
     session.setConfirming(true);
     Stages.whenDone(
-        probe.probeOnce(witness),
-        (result, _) -> {
-          session.setConfirming(false);
-          if (result == BrokerProbe.Result.GONE) {
-            ofWitness.onProbed(result);
-            fenceIfDead(id, session);
-          } else if (sessions.get(id) == session && session.isDead()) {
-            fence(id, DEAD);
-          }
-        });
+        witnesses
+            .confirmDeathOf(id, session)
+            .thenCompose(
+                isConfirmed ->
+                    isConfirmed
+                        ? probe.probeOnce(broker).thenAccept(it -> onLastProbe(id, session, it))
+                        : Stages.done()),
+        (_, _) -> session.setConfirming(false));
+  }
+
+  private void onLastProbe(int id, BrokerSession session, BrokerProbe.Result result) {
+    session.onProbed(result);
+    if (sessions.get(id) == session && session.isDead()) {
+      fence(id, "its listener refuses connections");
+    }
   }
 
   /** Fences nobody any more, until it begins anew. */
@@ -475,6 +436,6 @@ public final class BrokerSessions {
     heartbeatNs.clear();
     starting.clear();
     followers.clear();
-    judge = newJudge();
+    reports.retain(_ -> false);
   }
 }

@@ -1,165 +1,108 @@
 package io.barnabas.metadata.session;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import io.barnabas.config.ClusterConfig;
-import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
-import io.barnabas.environment.Task;
 import io.barnabas.environment.Tasks;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
-import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.PartitionImage;
-import io.barnabas.metadata.image.ReplicaSet;
 import io.barnabas.metadata.image.TopicDelta;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.message.ElectLeadersRequest;
 import io.barnabas.protocol.message.ElectLeadersRequest.TopicPartitions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiPredicate;
-import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives leadership back to the preferred replicas from time to time, so that a broker that was away
- * gets its share again. A broker that lost leaderships without a restart gets them back within
- * seconds of its recovery. To be used on the controller's shard.
+ * gets its share again. To be used on the controller's shard.
  */
 public final class LeaderBalance {
   private static final byte PREFERRED = 0;
 
-  /** A broker must be well at two checks in a row before it leads again. */
-  private static final long RETURN_CHECK_MS = 5_000;
+  /** A broker that has just come back may relapse, and each leader change is a risk for clients. */
+  private static final long PROBATION_MS = 120_000;
 
+  private final Shard shard;
   private final Tasks tasks;
-  private final Task returns;
   private final Controller controller;
-  private final BiPredicate<Integer, List<Integer>> isSuspect;
+  private final BrokerSessions sessions;
   private final int bornePercentage;
+  private final long probationNs;
 
-  /** The brokers that were removed as leaders, with their epochs at that time. */
-  private final Map<Integer, Long> displaced = new TreeMap<>();
-
-  private Set<Integer> wereWell = Set.of();
+  /** When each broker last came back into the ISR of a partition that prefers it. */
+  private final Map<Integer, Long> rejoinedNs = new HashMap<>();
 
   private LeaderBalance(
-      Shard shard,
-      Controller controller,
-      ClusterConfig config,
-      BiPredicate<Integer, List<Integer>> isSuspect) {
+      Shard shard, Controller controller, ClusterConfig config, BrokerSessions sessions) {
+    this.shard = shard;
     this.tasks = new Tasks(shard);
-    this.returns = tasks.loop("leadership return", Backoff.fixed(RETURN_CHECK_MS), this::giveBack);
     this.controller = controller;
-    this.isSuspect = isSuspect;
+    this.sessions = sessions;
     this.bornePercentage = config.leaderImbalancePercentage();
+    this.probationNs =
+        MILLISECONDS.toNanos(Math.min(PROBATION_MS, config.leaderBalanceIntervalMs() / 2));
   }
 
-  /**
-   * Begins, if the configuration wants it; the first check is after one interval.
-   *
-   * @param isSuspect whether a broker is not to lead an ISR now
-   */
+  /** Begins, if the configuration wants it; the first check is after one interval. */
   public static LeaderBalance start(
-      Shard shard,
-      Controller controller,
-      ClusterConfig config,
-      BiPredicate<Integer, List<Integer>> isSuspect) {
-    LeaderBalance balance = new LeaderBalance(shard, controller, config, isSuspect);
+      Shard shard, Controller controller, ClusterConfig config, BrokerSessions sessions) {
+    LeaderBalance balance = new LeaderBalance(shard, controller, config, sessions);
     if (config.leaderBalanceIntervalMs() > 0) {
       balance.tasks.repeat(
           "preferred leader election", config.leaderBalanceIntervalMs(), balance::restore);
-      controller.addListener(balance::noteDisplaced);
+      controller.addListener(balance::noteRejoined);
     }
     return balance;
   }
 
-  /** What can't be done now is tried again next time. */
-  private CompletionStage<?> restore() {
-    return controller.isLeading() && isUneven() ? elect(_ -> true) : Stages.done();
-  }
-
   /** Standby controllers note this too, because a failover is a frequent cause. */
-  private void noteDisplaced(ClusterImage before, ClusterImage after, ImageDelta delta) {
+  private void noteRejoined(ClusterImage before, ClusterImage after, ImageDelta delta) {
     for (TopicDelta topic : delta.topics().changed()) {
       TopicImage was = before.topics().find(topic.id());
       TopicImage is = after.topics().find(topic.id());
       for (int number : topic.changedPartitions()) {
         PartitionImage old = was == null ? null : was.partition(number);
-        BrokerRegistration broker = old == null ? null : before.brokers().get(old.leader());
-        if (is != null
-            && old != null
-            && broker != null
-            && isDisplaced(old, is.partitions().get(number))) {
-          displaced.put(broker.id(), broker.epoch());
-          returns.runWithin(RETURN_CHECK_MS);
+        if (is != null && old != null) {
+          int preferred = old.replicas().getFirst();
+          if (!old.isr().contains(preferred)
+              && !old.replicaSet().adding().contains(preferred)
+              && is.partitions().get(number).isr().contains(preferred)) {
+            rejoinedNs.put(preferred, shard.clock().monotonicNs());
+          }
         }
       }
     }
   }
 
-  private static boolean isDisplaced(PartitionImage before, PartitionImage after) {
-    int leader = before.leader();
-    return leader == after.replicas().getFirst()
-        && leader != after.leader()
-        && !after.replicaSet().directoryOf(leader).equals(ReplicaSet.LOST_DIRECTORY);
-  }
-
-  private CompletionStage<Long> giveBack() {
-    ClusterImage image = controller.image();
-
-    displaced
-        .entrySet()
-        .removeIf(it -> !isSameRun(image.brokers().get(it.getKey()), it.getValue()));
-    if (displaced.keySet().stream().noneMatch(controller.elections()::isInService)) {
-      wereWell = Set.of();
-      return CompletableFuture.completedStage(displaced.isEmpty() ? Task.IDLE : RETURN_CHECK_MS);
+  /**
+   * A leader that can hand over by itself loses no record of {@code acks=1}. For any other, the
+   * controller elects. What can't be done now is tried again next time.
+   */
+  private CompletionStage<?> restore() {
+    rejoinedNs.values().removeIf(it -> shard.clock().monotonicNs() - it >= probationNs);
+    if (!controller.isLeading() || !isUneven()) {
+      return Stages.done();
     }
-    displaced.keySet().retainAll(brokersAwayFromLead());
-    Set<Integer> well = new TreeSet<>(displaced.keySet());
-    well.removeIf(id -> isSuspect.test(id, List.of()) || !controller.elections().isInService(id));
-    Set<Integer> earlier = wereWell;
-    wereWell = well;
-    CompletionStage<?> elected =
-        controller.isLeading()
-            ? elect(id -> well.contains(id) && earlier.contains(id))
-            : Stages.done();
-    return elected.thenApply(_ -> displaced.isEmpty() ? Task.IDLE : RETURN_CHECK_MS);
-  }
-
-  private static boolean isSameRun(@Nullable BrokerRegistration broker, long epoch) {
-    return broker != null && broker.epoch() == epoch && !broker.isInControlledShutdown();
-  }
-
-  private Set<Integer> brokersAwayFromLead() {
-    Set<Integer> away = new TreeSet<>();
-    for (TopicImage topic : controller.image().topics().all()) {
-      topic.partitions().stream()
-          .filter(it -> it.leader() != it.replicas().getFirst())
-          .forEach(it -> away.add(it.replicas().getFirst()));
-    }
-    return away;
-  }
-
-  /** Elects some brokers wherever they are the preferred replica and in sync. */
-  private CompletionStage<?> elect(IntPredicate brokers) {
-
     List<TopicPartitions> wanted = new ArrayList<>();
     for (TopicImage topic : controller.image().topics().all()) {
-      List<Integer> numbers =
-          IntStream.range(0, topic.partitions().size())
-              .filter(it -> awaits(topic.partitions().get(it), brokers))
-              .boxed()
-              .toList();
+      List<Integer> numbers = new ArrayList<>();
+      for (int number = 0; number < topic.partitions().size(); number++) {
+        PartitionImage partition = topic.partitions().get(number);
+        if (isDue(partition)
+            && !sessions.askToReturn(partition.leader(), partition.replicas().getFirst())) {
+          numbers.add(number);
+        }
+      }
       if (!numbers.isEmpty()) {
         wanted.add(new TopicPartitions().topic(topic.name()).partitions(numbers));
       }
@@ -168,12 +111,12 @@ public final class LeaderBalance {
     return wanted.isEmpty() ? Stages.done() : controller.submit(new Command.ElectLeaders(request));
   }
 
-  private boolean awaits(PartitionImage partition, IntPredicate brokers) {
+  private boolean isDue(PartitionImage partition) {
     int preferred = partition.replicas().getFirst();
     return partition.leader() != preferred
-        && brokers.test(preferred)
         && partition.isr().contains(preferred)
-        && !isSuspect.test(preferred, partition.isr());
+        && !rejoinedNs.containsKey(preferred)
+        && !controller.reports().hasSlowDisk(preferred);
   }
 
   /** An election costs clients a moment, so a few partitions in the wrong place are borne. */

@@ -4,9 +4,7 @@ import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
-import java.util.function.IntPredicate;
 
 /** Keeps the metadata of several nodes: one leads, and the others follow it over the network. */
 public interface SharedStore extends MetadataStore {
@@ -34,12 +32,9 @@ public interface SharedStore extends MetadataStore {
    */
   CompletionStage<Message> answer(ApiKey api, Message request, short version);
 
-  /** Names the nodes that, as leaders, need not be waited for as long as Kafka waits. */
-  default void giveUpEarlyOn(IntPredicate nodes) {}
-
-  /** The leader before this node, if it was replaced for its silence. */
-  default OptionalInt silentPredecessor() {
-    return OptionalInt.empty();
+  /** Whether this node's copy has failed or hangs, so that it learns of no change. */
+  default boolean isDeaf() {
+    return false;
   }
 
   /** Gives up leadership, if this node has it and others can take over. Needs no disk. */

@@ -45,8 +45,7 @@ class BrokerSessionsTest {
           withFailingClock(simulation.shard()),
           controller,
           TIMEOUT_MS,
-          new BrokerProbe(simulation.shard(), simulation.transport()),
-          false);
+          new BrokerProbe(simulation.shard(), simulation.transport()));
 
   private MetadataStore.Listener elections;
 

@@ -40,6 +40,10 @@ public final class RequestChannel {
 
   private static final short API_VERSIONS_WITH_IDENTITY = 5;
   private static final short METADATA_WITH_CLUSTER_ID = 2;
+
+  /** Kafka's {@code socket.connection.setup.timeout.max.ms}. */
+  static final long MAX_SETUP_MS = 30_000;
+
   private static final long NS_PER_MS = 1_000_000;
 
   private final Shard shard;
@@ -55,6 +59,10 @@ public final class RequestChannel {
   private @Nullable ServedVersions versions;
   private @Nullable SilenceWatch silence;
   private int failures;
+
+  /** Doubles with each setup that times out, as in Kafka: a busy peer needs long for TLS. */
+  private long setupMs;
+
   private long notBeforeNs;
 
   /** A channel to the node that listens at an address. */
@@ -84,6 +92,7 @@ public final class RequestChannel {
     this.tasks = new Tasks(shard);
     this.reconnect = tasks.timer("reconnect", this::open);
     notBeforeNs = shard.clock().monotonicNs();
+    setupMs = settings.setupTimeoutMs();
   }
 
   /**
@@ -94,6 +103,7 @@ public final class RequestChannel {
    *     request could change its result
    * @param maxMs the longest silence to bear from a peer that has often been slow
    * @param onReachable told false when the peer fails to respond, and true when it responds again
+   *     or the channel is closed
    */
   public RequestChannel reconnectWhenSilent(
       long waitMs, long maxMs, Consumer<Boolean> onReachable) {
@@ -106,10 +116,6 @@ public final class RequestChannel {
   /** Whether the peer has accepted a connection. Its TLS handshake may still be under way. */
   public boolean isEstablished() {
     return conversation != null && conversation.isEstablished();
-  }
-
-  long setupTimeoutMs() {
-    return settings.setupTimeoutMs();
   }
 
   public InetSocketAddress address() {
@@ -226,7 +232,7 @@ public final class RequestChannel {
   }
 
   private <R extends Message> PendingRequest<R> setupQuestion(Message request, Class<R> type) {
-    long deadlineNs = deadlines.after(settings.setupTimeoutMs());
+    long deadlineNs = deadlines.after(setupMs);
     deadlines.watch(deadlineNs);
     return PendingRequest.copied(request, type, deadlineNs);
   }
@@ -292,6 +298,7 @@ public final class RequestChannel {
   private void begin(Conversation opened, ServedVersions served) {
     versions = served;
     failures = 0;
+    setupMs = settings.setupTimeoutMs();
     takeWaiting().forEach(request -> converse(request, opened, served));
   }
 
@@ -303,6 +310,9 @@ public final class RequestChannel {
 
   /** Whoever asks again at once waits for the back-off. */
   private void onEnd(IOException reason) {
+    if (versions == null && reason instanceof RequestTimeoutException) {
+      setupMs = Math.max(setupMs, Math.min(2 * setupMs, MAX_SETUP_MS));
+    }
     conversation = null;
     versions = null;
     if (silence != null) {

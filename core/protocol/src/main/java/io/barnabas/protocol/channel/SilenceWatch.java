@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.barnabas.environment.DeadlineTimer;
-import io.barnabas.environment.EarlyVerdict;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
 import io.barnabas.protocol.message.ApiVersionsRequest;
@@ -24,8 +23,18 @@ final class SilenceWatch {
   /** How much later than expected a response may be. */
   static final long MARGIN_MS = 500;
 
-  /** A peer that resumes responds on both connections, in either order. */
-  private static final long GRACE_MS = 100;
+  /** The margin for a while after a false alarm, so that probes don't add to an overload. */
+  private static final long BUSY_MARGIN_MS = 3_000;
+
+  private static final long BUSY_MS = 60_000;
+
+  /**
+   * A peer that resumes responds on both connections, in either order. The slower it is with the
+   * probe, the more time it gets.
+   */
+  private static final long MIN_GRACE_MS = 100;
+
+  private static final long MAX_GRACE_MS = 2_000;
 
   private static final long PROBE_MS = 1_000;
   private static final long IDLE_NS = MILLISECONDS.toNanos(1_000);
@@ -36,16 +45,12 @@ final class SilenceWatch {
   private final long maxMs;
   private final Supplier<RequestChannel> newChannel;
   private final Consumer<Boolean> onReachable;
-  private final EarlyVerdict verdict;
   private final DeadlineTimer timer;
   private @Nullable Conversation watched;
   private @Nullable RequestChannel probe;
   private long silentSinceNs;
   private long dueNs;
-
-  /** When to report the peer. Unlike {@link #dueNs} it is not learned, so all followers agree. */
-  private long reportNs;
-
+  private long busyUntilNs;
   private long reads;
   private boolean isOverdue;
   private boolean hasPeerResponded;
@@ -66,8 +71,8 @@ final class SilenceWatch {
     this.maxMs = maxMs;
     this.newChannel = newChannel;
     this.onReachable = onReachable;
-    verdict = new EarlyVerdict(shard.clock(), MARGIN_MS, maxMs);
     timer = new DeadlineTimer(shard, this::expire);
+    busyUntilNs = shard.clock().monotonicNs();
   }
 
   /**
@@ -84,16 +89,16 @@ final class SilenceWatch {
   void onWaiting(Conversation conversation) {
     watched = conversation;
     waitSince(conversation, shard.clock().monotonicNs());
-    timer.watch(reportNs);
+    timer.watch(dueNs);
   }
 
   private void waitSince(Conversation conversation, long sinceNs) {
     silentSinceNs = sinceNs;
     reads = conversation.reads();
-    long expectedMs = expectedMs(conversation);
-    long marginMs = verdict.timeoutMs() << (conversation.awaitsVersions() ? 0 : ended);
-    dueNs = sinceNs + MILLISECONDS.toNanos(Math.min(expectedMs + marginMs, maxMs));
-    reportNs = sinceNs + MILLISECONDS.toNanos(Math.min(expectedMs + MARGIN_MS, maxMs));
+    boolean isBusy = shard.clock().monotonicNs() - busyUntilNs < 0;
+    long marginMs =
+        (isBusy ? BUSY_MARGIN_MS : MARGIN_MS) << (conversation.awaitsVersions() ? 0 : ended);
+    dueNs = sinceNs + MILLISECONDS.toNanos(Math.min(expectedMs(conversation) + marginMs, maxMs));
   }
 
   /** Whether a request must wait for the ping's response, because it must not be repeated. */
@@ -107,12 +112,11 @@ final class SilenceWatch {
 
   /** Called before the connection takes a response. */
   void onResponse(Conversation conversation) {
-    long nowNs = shard.clock().monotonicNs();
-    long lateMs = NANOSECONDS.toMillis(nowNs - silentSinceNs) - expectedMs(conversation);
-    // An outage that the probes saw too ended no connection, so it need not slow the watch much.
-    verdict.onRecovery(isOverdue && !hasPeerResponded ? Math.min(lateMs, PROBE_MS) : lateMs);
+    if (isOverdue) {
+      busyUntilNs = timer.after(BUSY_MS);
+    }
     ended = conversation.awaitsVersions() ? ended : 0;
-    silentSinceNs = nowNs;
+    silentSinceNs = shard.clock().monotonicNs();
     stopProbing();
     report(true);
   }
@@ -135,19 +139,15 @@ final class SilenceWatch {
       stopProbing();
       report(true);
       waitSince(silent, nowNs - MILLISECONDS.toNanos(Math.min(expectedMs(silent), maxMs / 2)));
-    } else if (!isUnreachable
-        && NANOSECONDS.toMillis(nowNs - reportNs) >= EarlyVerdict.LATE_JUDGE_MS) {
+    } else if (!isOverdue && NANOSECONDS.toMillis(nowNs - dueNs) >= MARGIN_MS) {
       // The response may be waiting to be read, and probes would add to this process's load.
-      verdict.onJudgeInDoubt();
+      busyUntilNs = timer.after(BUSY_MS);
       waitSince(silent, nowNs);
     }
-    if (nowNs - reportNs < 0) {
-      return reportNs;
-    }
-    report(false);
     if (nowNs - dueNs < 0) {
       return dueNs;
     }
+    report(false);
     if (hasPeerResponded) {
       ended = Math.min(ended + 1, MAX_DOUBLINGS);
       silent.end(new RequestTimeoutException("The connection is silent, although a new one works"));
@@ -169,14 +169,17 @@ final class SilenceWatch {
     closeProbe();
     RequestChannel started = newChannel.get();
     probe = started;
+    long startedNs = shard.clock().monotonicNs();
     Stages.whenDone(
-        started.ask(new ApiVersionsRequest(), ApiVersionsResponse.class, started.setupTimeoutMs()),
+        started.ask(
+            new ApiVersionsRequest(), ApiVersionsResponse.class, RequestChannel.MAX_SETUP_MS),
         (response, failure) -> {
           if (started.equals(probe)) {
             closeProbe();
             hasPeerResponded = failure == null;
             if (hasPeerResponded) {
-              dueNs = timer.after(GRACE_MS);
+              long tookMs = NANOSECONDS.toMillis(shard.clock().monotonicNs() - startedNs);
+              dueNs = timer.after(Math.clamp(2 * tookMs, MIN_GRACE_MS, MAX_GRACE_MS));
               timer.watch(dueNs);
             }
           }
@@ -207,6 +210,7 @@ final class SilenceWatch {
   void close() {
     watched = null;
     stopProbing();
+    report(true);
     timer.cancel();
   }
 }

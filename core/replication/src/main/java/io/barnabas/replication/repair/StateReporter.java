@@ -4,6 +4,7 @@ import static io.barnabas.replication.repair.RequestGate.storageError;
 
 import io.barnabas.environment.Task;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.replication.Replica;
 import io.barnabas.replication.repair.ReplicaLifecycle.Host;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -145,8 +146,25 @@ final class StateReporter {
     } else if (report instanceof NoFault) {
       // Let followers learn the high watermark first. If their disks are full too, a new leader
       // could not advance it.
-      report =
-          new Delayed(life.tasks().timer("leader handover", this::publishNow).runIn(LAST_FETCH_MS));
+      delay();
+    }
+  }
+
+  private void delay() {
+    report =
+        new Delayed(
+            life.tasks().timer("leader handover", this::publishIfSafe).runIn(LAST_FETCH_MS));
+  }
+
+  /** A full disk can still be read, so followers that lag get the acknowledged records first. */
+  private void publishIfSafe() {
+    if (life.replica()
+        .map(Replica::leader)
+        .filter(it -> it.handOver().wouldLoseRecords())
+        .isPresent()) {
+      delay();
+    } else {
+      publishNow();
     }
   }
 

@@ -116,7 +116,8 @@ final class Succession {
             log.topicPartition().partition(),
             assignment.leaderEpoch(),
             assignment.partitionEpoch(),
-            isr);
+            isr,
+            null);
     isProposing = true;
     Stages.whenDone(
         Stages.attempt(() -> world.inSyncChanges().propose(world.shard(), proposal)),

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.conformance.broker.KafkaServer;
 import io.barnabas.conformance.broker.Make;
-import io.barnabas.conformance.faults.IsolatedLeader;
 import java.io.Closeable;
 import java.net.ConnectException;
 import java.nio.channels.SocketChannel;
@@ -146,11 +145,6 @@ class AccidentTest {
         "all records of orders",
         "all in sync",
         "no fatal fault");
-  }
-
-  @Test
-  void aLeaderLosesItsPeersButNotItsClients() throws Exception {
-    compare(THREE, AccidentTest::isolateLeader, "all producers reach the new leader");
   }
 
   @Test
@@ -302,15 +296,6 @@ class AccidentTest {
     for (Closeable delay : delays) {
       delay.close();
     }
-  }
-
-  /** These nodes need a network of their own, so another process runs them. */
-  private static void isolateLeader(AccidentRun run) throws Exception {
-    List<Long> waitsMs = IsolatedLeader.run(run.cluster.folder(1).getParent(), run.make);
-    run.report.add("ms until each producer writes again: " + waitsMs);
-    run.expectAtOnce(
-        "all producers reach the new leader",
-        () -> assertThat(waitsMs).hasSize(IsolatedLeader.PRODUCERS));
   }
 
   private static void fillDisk(AccidentRun run) throws Exception {

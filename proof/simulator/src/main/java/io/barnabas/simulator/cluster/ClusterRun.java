@@ -1,6 +1,5 @@
 package io.barnabas.simulator.cluster;
 
-
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.message.CreateTopicsRequest;

@@ -128,13 +128,6 @@ final class HiccupScenario {
     }
   }
 
-  /** Whether the preferred replicas lead again in time. */
-  boolean becomesEvenWithin(long ms) {
-    return patience.waitFor(
-        () -> producers.images().stream().allMatch(it -> it.leader() == it.replicas().getFirst()),
-        ms * MS);
-  }
-
   private void begin(Hiccup hiccup, ClusterNode node, int rank, List<ClusterNode> peers) {
     switch (hiccup.kind()) {
       case FORGOTTEN_CONNECTIONS -> links(node, peers).forEach(SimulatedLink::forgetConnections);

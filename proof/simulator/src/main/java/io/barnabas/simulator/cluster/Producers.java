@@ -1,6 +1,5 @@
 package io.barnabas.simulator.cluster;
 
-
 import io.barnabas.metadata.image.PartitionImage;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import java.util.function.Function;
@@ -20,33 +19,18 @@ record StoppedSuccessors(
   /** Whether the limit applies to a leader that has this image. */
   boolean mislead(ClusterImage image) {
     PartitionImage known = stateIn.apply(image);
-    return known != null && hasSuccessorGoneDown(image, known) && wereAllFollowersDown(known);
+    return known != null && hasSuccessorGoneDown(known) && wereAllFollowersDown(known);
   }
 
-  private boolean hasSuccessorGoneDown(ClusterImage image, PartitionImage known) {
+  private boolean hasSuccessorGoneDown(PartitionImage known) {
     return cluster.nodes().stream()
         .anyMatch(
             node ->
                 node.imageAtEnd()
                     .map(stateIn)
                     .filter(it -> it.leaderEpoch() > known.leaderEpoch())
-                    .filter(
-                        it ->
-                            ledLast(node.id(), it)
-                                || (known.isr().contains(node.id())
-                                    && isUnforeseen(it.leader(), image, known)))
+                    .filter(it -> ledLast(node.id(), it))
                     .isPresent());
-  }
-
-  /** The old leader needs no proof from a broker that it knows as no replica, or as written off. */
-  private static boolean isUnforeseen(int leader, ClusterImage image, PartitionImage known) {
-    BrokerRegistration broker = image.brokers().get(leader);
-    return leader != PartitionImage.NO_LEADER
-        && !known.isr().contains(leader)
-        && (!known.replicas().contains(leader)
-            || known.replicaSet().isOffline(leader)
-            || broker == null
-            || !broker.isInService());
   }
 
   /** A controlled shutdown of the last in-sync replica leaves no leader. */

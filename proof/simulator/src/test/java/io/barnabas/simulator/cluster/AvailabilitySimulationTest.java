@@ -6,9 +6,6 @@ import io.barnabas.simulator.FaultSearch;
 import io.barnabas.simulator.SeedRange;
 import io.barnabas.simulator.SeedRange.FailedSeedException;
 import io.barnabas.simulator.Simulation;
-import java.lang.constant.ClassDesc;
-import java.lang.constant.ConstantDescs;
-import java.lang.constant.MethodTypeDesc;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,48 +24,6 @@ class AvailabilitySimulationTest {
   void everySeedHolds() {
     SeedRange.fromProperties(4, 60).run("AvailabilitySimulationTest", new OrdinaryDays());
     SeedRange.fromProperties(4, 100).run("AvailabilitySimulationTest", new HiccupSimulation());
-  }
-
-  /**
-   * As in 0.6.0: heartbeats wait on a silent connection, and two seconds of silence always fence.
-   */
-  @Test
-  @Tag("long")
-  void aControllerThatFencesAllOverForgottenConnectionsIsFound()
-      throws ReflectiveOperationException {
-    ClassDesc session = ClassDesc.of("io.barnabas.metadata.session.BrokerSession");
-    Simulation flawed =
-        new PlantedFault(
-                PlantedFault.Change.insteadOfCall(
-                    "io.barnabas.broker.cluster.ActiveController",
-                    "newChannel",
-                    "reconnectWhenSilent",
-                    code -> code.pop().pop2().pop2()),
-                PlantedFault.Change.insteadOfCall(
-                    "io.barnabas.metadata.session.BrokerSessions",
-                    "check",
-                    "silentMs",
-                    code ->
-                        code.dup()
-                            .invokevirtual(
-                                session, "silentMs", MethodTypeDesc.of(ConstantDescs.CD_long))
-                            .dup2_x1()
-                            .pop2()
-                            .invokevirtual(
-                                session, "isFast", MethodTypeDesc.of(ConstantDescs.CD_boolean))
-                            .iconst_2()
-                            .imul()
-                            .lshl()))
-            .simulation(HiccupSimulation.class);
-
-    long seed =
-        LongStream.range(0, 10_000)
-            .filter(AvailabilitySimulationTest::forgetsDedicatedControllers)
-            .findFirst()
-            .orElseThrow();
-    assertThatThrownBy(() -> flawed.run(seed))
-        .hasMessageContaining("FORGOTTEN_CONNECTIONS")
-        .hasMessageContaining("with Kafka's timeouts");
   }
 
   @Test
@@ -99,11 +54,33 @@ class AvailabilitySimulationTest {
         .hasMessageContaining("Kafka would");
   }
 
-  private static boolean forgetsDedicatedControllers(long seed) {
+  /** As in 0.7.0, a stalled leader goes whatever its followers lack. */
+  @Test
+  @Tag("long")
+  void aHandOverThatLosesAcknowledgedRecordsIsFound() throws ReflectiveOperationException {
+    Simulation flawed =
+        new PlantedFault(
+                PlantedFault.Change.insteadOfCall(
+                    "io.barnabas.replication.HandOver",
+                    "acknowledgesAlone",
+                    "max",
+                    code -> code.pop2()))
+            .simulation(HiccupSimulation.class);
+    long seed =
+        LongStream.range(0, 100_000)
+            .filter(AvailabilitySimulationTest::stallsBehindABurst)
+            .findFirst()
+            .orElseThrow();
+
+    assertThatThrownBy(() -> flawed.run(seed)).hasMessageContaining("lost records instead of 0");
+  }
+
+  private static boolean stallsBehindABurst(long seed) {
     HiccupSimulation.Plan plan = HiccupSimulation.Plan.of(seed);
-    return !plan.shape().isCombined()
-        && plan.hiccup().kind() == Hiccup.Kind.FORGOTTEN_CONNECTIONS
-        && plan.hiccup().victims() == Hiccup.Nodes.CONTROLLERS
-        && plan.hiccup().peers() == Hiccup.Nodes.BROKERS;
+    return plan.acks() == 1
+        && plan.hasBacklog()
+        && plan.hiccup().kind() == Hiccup.Kind.DISK_STALL
+        && plan.hiccup().victims() == Hiccup.Nodes.ONE_BROKER
+        && plan.hiccup().durationMs() == 8_000;
   }
 }

@@ -53,14 +53,14 @@ class HiccupTest {
   @CsvSource({
     "true, CUT_WITHOUT_LOOK_UPS, ONE_BROKER, ALL, 3000, 4000",
     "true, CUT_WITHOUT_LOOK_UPS, ACTIVE_CONTROLLER, ALL, 3000, 4000",
-    "true, DISK_STALL, ONE_BROKER, ALL, 5000, 1000",
-    "true, DISK_STALL, ACTIVE_CONTROLLER, ALL, 5000, 1000",
-    "false, DISK_STALL, ONE_BROKER, ALL, 5000, 1000",
+    "true, DISK_STALL, ONE_BROKER, ALL, 15000, 6000",
+    "true, DISK_STALL, ACTIVE_CONTROLLER, ALL, 15000, 6000",
+    "false, DISK_STALL, ONE_BROKER, ALL, 15000, 6000",
     "true, READ_ONLY_DISK, ACTIVE_CONTROLLER, ALL, 15000, 3000",
-    "false, CUT, ONE_BROKER, BROKERS, 20000, 5000",
-    "false, NOTHING_ARRIVES, ONE_BROKER, BROKERS, 20000, 5000"
+    "false, CUT, ONE_BROKER, BROKERS, 20000, 10000",
+    "false, NOTHING_ARRIVES, ONE_BROKER, BROKERS, 20000, 10000"
   })
-  void oneNodeInTroubleIsLeftBehindAndLeadsAgainSoon(
+  void oneNodeInTroubleIsLeftBehind(
       boolean isCombined, Kind kind, Nodes victims, Nodes peers, int durationMs, long limitMs) {
     ClusterRun run =
         HiccupSimulation.newRun(SEED, new ClusterShape(3, 3, isCombined, true, 2), Map.of());
@@ -69,7 +69,6 @@ class HiccupTest {
 
     assertThat(effect)
         .matches(it -> !it.wasOffline() && it.longestWaitMs() <= limitMs, "online, and in time");
-    assertThat(scenario.becomesEvenWithin(10_000)).isTrue();
     run.livenessPhase();
     run.audit();
   }

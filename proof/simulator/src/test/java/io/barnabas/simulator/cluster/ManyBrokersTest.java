@@ -91,11 +91,11 @@ class ManyBrokersTest {
       Effect failover = effectOf("controller failover", 1, this::failOver);
       assertThat(failover).matches(it -> it.elections() == 0 && it.longestWaitMs() < 200);
 
-      Effect killed = effectOf("rack killed", 1, () -> loseRack(node -> node.end(true), 0));
+      Effect killed = effectOf("rack killed", 1, () -> loseRack(node -> node.end(true), 0, 3));
       assertThat(killed).matches(it -> !it.wasOffline() && it.longestWaitMs() < 1_000);
 
       Effect silent =
-          effectOf("rack silent", 1, () -> loseRack(node -> node.pause(4 * SECOND_NS), 1));
+          effectOf("rack silent", 1, () -> loseRack(node -> node.pause(11 * SECOND_NS), 1, 10));
       assertThat(silent).matches(it -> !it.wasOffline() && it.elections() > 0);
 
       Effect rolled = effectOf("restart of one", brokers + 3, scenario::restartAll);
@@ -113,11 +113,11 @@ class ManyBrokersTest {
       scenario.pass(2 * SECOND_NS);
     }
 
-    private void loseRack(Consumer<ClusterNode> loss, int rack) {
+    private void loseRack(Consumer<ClusterNode> loss, int rack, int fencedAfterSeconds) {
       List<ClusterNode> lost =
           run.cluster().brokers().stream().filter(it -> it.id() % 3 == rack).toList();
       lost.forEach(loss);
-      scenario.pass(3 * SECOND_NS);
+      scenario.pass(fencedAfterSeconds * SECOND_NS);
       assertThat(lost).allMatch(it -> run.cluster().image().brokers().get(it.id()).isFenced());
       lost.forEach(ClusterNode::start);
       scenario.awaitWhole();

@@ -102,8 +102,11 @@ public final class ReplicaDirectories {
       return ErrorCode.NOT_LEADER_OR_FOLLOWER;
     }
     for (Remainder remainder : Remainder.values()) {
+      // A follower may have been elected since it asked. Only a long stall keeps that from it.
+      boolean mayHaveLed = remainder == Remainder.TWO && partition.leader() == broker.id();
       if (TaggedFields.has(wanted.unknownTaggedFields(), ifSpare(remainder).tag())
-          && !elections.canSpare(topic, number, broker.id(), _ -> true, remainder)) {
+          && (mayHaveLed
+              || !elections.canSpare(topic, number, broker.id(), _ -> true, remainder))) {
         return ErrorCode.NOT_ENOUGH_REPLICAS;
       }
     }

@@ -1,0 +1,130 @@
+package io.barnabas.broker.member;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.barnabas.broker.cluster.Heartbeats;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Stages;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.election.BrokerReport;
+import io.barnabas.metadata.election.Elections;
+import io.barnabas.metadata.election.Remainder;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.ReplicaSet;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.IsrChangeReason;
+import io.barnabas.replication.HandOver;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * Connects the heartbeats with this broker's replicas: reports their trouble, and has leaders hand
+ * over without loss, on request or before a shutdown. Confined to the home shard.
+ */
+final class Leaderships implements Heartbeats.Broker {
+  private static final long CHECK_MS = 100;
+
+  /** A slow replica learns of the shutdown within a second, and is at most a few syncs behind. */
+  private static final long RETURN_MS = 4_000;
+
+  private final BrokerConfig config;
+  private final ClusterMember member;
+
+  /** How many of this broker's fetchers have lost each leader. */
+  private final Map<Integer, Integer> unreachable = new TreeMap<>();
+
+  Leaderships(BrokerConfig config, ClusterMember member) {
+    this.config = config;
+    this.member = member;
+  }
+
+  void onFetcherNews(int leader, boolean isReachable) {
+    unreachable.merge(leader, isReachable ? -1 : 1, Integer::sum);
+    unreachable.remove(leader, 0);
+  }
+
+  @Override
+  public BrokerReport report() {
+    return new BrokerReport(member.slowDisks().isAnyAvoided(), new TreeSet<>(unreachable.keySet()));
+  }
+
+  @Override
+  public boolean hasGivenUp() {
+    return member.slowDisks().hasLostMetadata();
+  }
+
+  @Override
+  public void returnLeadership(Set<Integer> brokers) {
+    for (TopicImage topic : member.controller().image().topics().all()) {
+      for (int number = 0; number < topic.partitions().size(); number++) {
+        PartitionImage partition = topic.partitions().get(number);
+        int preferred = partition.replicas().getFirst();
+        if (partition.leader() == config.nodeId()
+            && brokers.contains(preferred)
+            && partition.isr().contains(preferred)) {
+          member
+              .partitions()
+              .handOver(new TopicPartition(topic.name(), number), IsrChangeReason.RETURN, true);
+        }
+      }
+    }
+  }
+
+  /** Lets slow replicas rejoin where this broker will be missed, and the followers catch up. */
+  CompletionStage<Void> prepareStop() {
+    Shard home = member.home();
+    member.slowDisks().onStopping();
+    long untilNs = home.clock().monotonicNs() + MILLISECONDS.toNanos(RETURN_MS);
+    Set<TopicPartition> awaited = partitionsThatNeed(true);
+    return Stages.repeat(
+            home,
+            () -> {
+              if (!awaited.isEmpty()) {
+                awaited.retainAll(partitionsThatNeed(false));
+              }
+              return awaited.isEmpty() || home.clock().monotonicNs() - untilNs > 0
+                  ? CompletableFuture.completedStage(false)
+                  : Stages.after(home, CHECK_MS).thenApply(_ -> true);
+            })
+        .thenCompose(_ -> onAllLeaders(HandOver::awaitLaggards))
+        .thenCompose(_ -> onAllLeaders(HandOver::beforeStop));
+  }
+
+  private CompletionStage<Void> onAllLeaders(Function<HandOver, CompletionStage<Void>> step) {
+    return member
+        .partitions()
+        .askAll(
+            member.home(), shard -> Stages.all(shard.leaders(), it -> step.apply(it.handOver())))
+        .thenAccept(_ -> {});
+  }
+
+  /** Those that can't spare this broker, while a replica on another running broker is out. */
+  private Set<TopicPartition> partitionsThatNeed(boolean isSuspended) {
+    ClusterImage image = member.controller().image();
+    Elections elections = new Elections(config, image);
+    Set<TopicPartition> found = new HashSet<>();
+    for (TopicImage topic : image.topics().all()) {
+      for (int number = 0; number < topic.partitions().size(); number++) {
+        ReplicaSet set = topic.partitions().get(number).replicaSet();
+        if (set.isr().contains(config.nodeId())
+            && set.replicas().stream()
+                .filter(it -> !set.isr().contains(it) && elections.isInService(it))
+                .anyMatch(
+                    it ->
+                        !isSuspended || set.directoryOf(it).equals(ReplicaSet.SUSPENDED_DIRECTORY))
+            && !elections.canSpare(topic, number, config.nodeId(), _ -> true, Remainder.TWO)) {
+          found.add(new TopicPartition(topic.name(), number));
+        }
+      }
+    }
+    return found;
+  }
+}
