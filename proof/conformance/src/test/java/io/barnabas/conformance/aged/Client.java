@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * prints {@code READ OFFSET HEX-KEY VALUE-MD5} for a record, with {@code null} for a tombstone's
  * digest, and {@code READ error MESSAGE} for an error that reaches the application.
  */
-enum Client {
+public enum Client {
   JAVA,
   LIBRDKAFKA,
   LIBRDKAFKA_2_14,
@@ -71,9 +71,9 @@ enum Client {
       case LIBRDKAFKA_2_14 -> List.of(NewLibrdkafka.python().toString(), script, "librdkafka");
       case KAFKAJS -> List.of("node", nodeScript("reader.mjs"));
       case KAFKA_PYTHON -> List.of(pythonWith("kafka"), script, "kafka-python");
-      case SARAMA -> List.of(goReader(), "sarama");
-      case SARAMA_PROTOCOL_2_1 -> List.of(goReader(), "sarama-2.1");
-      case KAFKA_GO -> List.of(goReader(), "kafka-go");
+      case SARAMA -> List.of(goProgram("reader"), "sarama");
+      case SARAMA_PROTOCOL_2_1 -> List.of(goProgram("reader"), "sarama-2.1");
+      case KAFKA_GO -> List.of(goProgram("reader"), "kafka-go");
     };
   }
 
@@ -83,7 +83,7 @@ enum Client {
   }
 
   /** Installs KafkaJS, and returns the path of a script beside it. */
-  static String nodeScript(String name) throws IOException {
+  public static String nodeScript(String name) throws IOException {
     require("npm", "command -v npm");
     install(
         """
@@ -95,14 +95,17 @@ enum Client {
     return INSTALLED.resolve(name).toString();
   }
 
-  private static String goReader() throws IOException {
+  /** Builds a program that uses sarama or kafka-go, and returns its path. */
+  public static String goProgram(String name) throws IOException {
     require("golang-go", "command -v go");
     require("gcc", "command -v gcc");
     String exists = "test -d /usr/share/gocode/src/github.com/";
     require("golang-github-shopify-sarama-dev", exists + "Shopify/sarama");
     require("golang-github-segmentio-kafka-go-dev", exists + "segmentio/kafka-go");
-    install("GO111MODULE=off GOPATH=/usr/share/gocode go build -o go-reader \"$from/reader.go\"");
-    return INSTALLED.resolve("go-reader").toString();
+    install(
+        "GO111MODULE=off GOPATH=/usr/share/gocode go build -o go-%s \"$from/%s.go\""
+            .formatted(name, name));
+    return INSTALLED.resolve("go-" + name).toString();
   }
 
   static void require(String debianPackage, String check) throws IOException {

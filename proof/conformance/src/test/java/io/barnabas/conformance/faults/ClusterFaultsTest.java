@@ -1,5 +1,6 @@
 package io.barnabas.conformance.faults;
 
+import io.barnabas.conformance.aged.Client;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +47,25 @@ class ClusterFaultsTest {
         folder,
         Boolean.toString(!Boolean.getBoolean("hiccups.kafka")),
         Boolean.toString(hasDedicatedController));
+  }
+
+  /** {@code -Dhiccups.kafka=true} applies here too. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("long")
+  void troubleThatKafkaSitsOutCostsNoRecord(boolean hasDedicatedController)
+      throws IOException, InterruptedException {
+    String isOurs = Boolean.toString(!Boolean.getBoolean("hiccups.kafka"));
+    if (hasDedicatedController) {
+      Namespaces.run(FailoverRun.class, folder, isOurs);
+    } else {
+      Namespaces.run(
+          FailoverRun.class,
+          folder,
+          isOurs,
+          Client.nodeScript("numbers.mjs"),
+          Client.goProgram("numbers"));
+    }
   }
 
   private void assertNoAnomaly(String faults) throws IOException, InterruptedException {

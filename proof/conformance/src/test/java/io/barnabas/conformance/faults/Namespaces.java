@@ -29,8 +29,10 @@ final class Namespaces {
   static void run(Class<?> main, Path folder, String... arguments)
       throws IOException, InterruptedException {
     assumeTrue(
-        Command.run("", List.of("sh", "-c", APART + " which ip mkfs.xfs strace")).exitCode() == 0,
-        "needs root, iproute2, xfsprogs and strace");
+        Command.run("", List.of("sh", "-c", APART + " which ip iptables mkfs.xfs strace"))
+                .exitCode()
+            == 0,
+        "needs root, iproute2, iptables, xfsprogs and strace");
     List<String> command = new ArrayList<>(List.of(APART.split(" ")));
     command.addAll(List.of("sh", "-ec", AS_ROUTER, "router"));
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
