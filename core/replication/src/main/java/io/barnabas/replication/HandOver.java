@@ -110,11 +110,19 @@ public final class HandOver {
 
   /** Whether a batch that is written here may be acknowledged without waiting for followers. */
   boolean acknowledgesAlone(long endOffset) {
-    if ((isDone || (attempt != null && attempt.mayBeReplaced)) && endOffset > followersEnd()) {
+    if (mayBeReplaced() && endOffset > followersEnd()) {
       return false;
     }
     acknowledgedEnd = Math.max(acknowledgedEnd, endOffset);
     return true;
+  }
+
+  private boolean mayBeReplaced() {
+    return isDone
+        || (attempt != null && attempt.mayBeReplaced)
+        || (inSync.size() > 1
+            && !inSync.isBelowMinimum()
+            && replica.world().inSyncChanges().hasJustWoken());
   }
 
   /** Up to where all in-sync followers have the log on disk. -1 until each has fetched. */
@@ -161,7 +169,8 @@ public final class HandOver {
 
   /**
    * The first step of a shutdown. Followers that lag get the acknowledged records, for as long as
-   * they make progress. Only their partitions stay on hold meanwhile.
+   * they make progress. Only their partitions stay on hold meanwhile. One that does not get them
+   * leaves the ISR, so that another is elected.
    */
   public CompletionStage<Void> awaitLaggards() {
     if (attempt != null || isDone || !wouldLoseRecords()) {
@@ -169,11 +178,18 @@ public final class HandOver {
     }
     Attempt begun = drain(LAGGARDS_MS);
     return Stages.settled(
-        begun.drained.thenRun(
-            () -> {
+        begun.drained.thenCompose(
+            _ -> {
               if (begun.waitedMs < PAUSE_MS) {
                 close(begun);
+                return Stages.done();
               }
+              return Stages.within(
+                      shard,
+                      PAUSE_MS,
+                      inSync.dropBehind(acknowledgedEnd).thenApply(_ -> true),
+                      false)
+                  .thenAccept(_ -> {});
             }));
   }
 

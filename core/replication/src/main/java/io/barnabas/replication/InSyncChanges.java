@@ -31,6 +31,11 @@ public interface InSyncChanges {
     return false;
   }
 
+  /** Whether this process was paused, and may not know yet that it was replaced meanwhile. */
+  default boolean hasJustWoken() {
+    return false;
+  }
+
   /** Whether another broker was down when last probed. For times without a controller. */
   default boolean seemsDown(int broker) {
     return false;

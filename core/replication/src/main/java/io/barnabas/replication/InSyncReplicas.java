@@ -94,7 +94,7 @@ final class InSyncReplicas {
     }
   }
 
-  /** One that was removed early must not hold the high watermark back for the maximum lag. */
+  /** One that was removed must not hold the high watermark back for the maximum lag. */
   private void forgetAllBut(List<Integer> isr) {
     followers.keySet().removeIf(it -> isInSync(it) && !isr.contains(it));
   }
@@ -349,6 +349,17 @@ final class InSyncReplicas {
         .toList();
   }
 
+  /** Asks for a set without the followers that are below an offset, unless all of them are. */
+  CompletionStage<Void> dropBehind(long offset) {
+    List<Integer> kept =
+        known.isr().stream()
+            .filter(it -> it == world.brokers().self() || isInSyncAt(it, offset))
+            .toList();
+    return proposed == null && kept.size() > 1 && kept.size() < size()
+        ? submitUntilDecided(kept, null)
+        : Stages.done();
+  }
+
   /** What to ask for so that another replica leads. */
   Proposal handOver(IsrChangeReason reason) {
     boolean stays = reason == IsrChangeReason.RETURN;
@@ -357,17 +368,21 @@ final class InSyncReplicas {
   }
 
   private void propose(List<Integer> wanted, @Nullable IsrChangeReason reason) {
+    Stages.watch(submitUntilDecided(wanted, reason));
+  }
+
+  private CompletionStage<Void> submitUntilDecided(
+      List<Integer> wanted, @Nullable IsrChangeReason reason) {
     Invariants.checkProposal(wanted, known);
     Proposal proposal = proposal(wanted, reason);
     proposed = proposal;
     Tasks tasks = new Tasks(world.shard()); // of this proposal, with which it ends
-    Stages.watch(
-        tasks.retry(
-            "ISR change",
-            RETRY,
-            Long.MAX_VALUE,
-            cause -> onRefused(proposal, cause),
-            () -> submit(proposal)));
+    return tasks.retry(
+        "ISR change",
+        RETRY,
+        Long.MAX_VALUE,
+        cause -> onRefused(proposal, cause),
+        () -> submit(proposal));
   }
 
   private Proposal proposal(List<Integer> isr, @Nullable IsrChangeReason reason) {
@@ -396,9 +411,7 @@ final class InSyncReplicas {
         && decision.leaderEpoch() == leaderEpoch
         && decision.partitionEpoch() >= known.partitionEpoch()) {
       proposed = null;
-      if (proposal.reason() != null) {
-        forgetAllBut(decision.isr());
-      }
+      forgetAllBut(decision.isr());
       known =
           new Assignment(
               known.leader(),

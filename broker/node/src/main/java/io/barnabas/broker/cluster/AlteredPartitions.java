@@ -46,6 +46,11 @@ public record AlteredPartitions(
   }
 
   @Override
+  public boolean hasJustWoken() {
+    return heartbeats.hasJustWoken();
+  }
+
+  @Override
   public boolean seemsDown(int broker) {
     return peers.seemsDown(broker);
   }

@@ -58,6 +58,7 @@ public final class Heartbeats {
   private final int nodeId;
   private final long intervalMs;
   private final Broker broker;
+  private final OwnPauses pauses;
   private final boolean isLocal;
   private final CompletableFuture<Void> inService = new CompletableFuture<>();
   private final CompletableFuture<Void> left = new CompletableFuture<>();
@@ -99,6 +100,7 @@ public final class Heartbeats {
                 1,
                 cluster.heartbeatIntervalMs());
     this.broker = broker;
+    this.pauses = new OwnPauses(home.clock(), cluster.sessionTimeoutMs());
     this.nextNewsNs = home.clock().monotonicNs();
     this.isLocal = config.cluster().isAlone();
     this.tasks = new Tasks(home);
@@ -116,6 +118,9 @@ public final class Heartbeats {
     failedDirectories = failed;
     epoch = brokerEpoch;
     takenNs = home.clock().monotonicNs();
+    if (!isLocal) {
+      pauses.watch(tasks);
+    }
     beats.runNow();
     controller.addListener((_, after, delta) -> confirm(after, delta));
     return inService;
@@ -161,6 +166,11 @@ public final class Heartbeats {
   /** Whether the controller has missed one. Any thread. */
   boolean areOverdue() {
     return silenceMs() > intervalMs + LATE_MS;
+  }
+
+  /** Whether a pause of this process may just have cost it its session. Any thread. */
+  boolean hasJustWoken() {
+    return pauses.hasJustWoken();
   }
 
   /** Whether the controller reads the reports, unlike Kafka's. Any thread. */

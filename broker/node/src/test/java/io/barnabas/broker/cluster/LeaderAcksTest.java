@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.Topics;
+import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.simulated.SimulatedLink;
@@ -110,6 +111,30 @@ class LeaderAcksTest {
     topic.start(1);
 
     topic.assertHealed();
+  }
+
+  @Test
+  void aShutdownElectsNoFollowerThatHangs() {
+    topic.cluster.link(1, 2).cut();
+    produce(10, 100);
+    topic.stop(1);
+    assertThat(topic.partition().leader()).isEqualTo(3);
+
+    topic.cluster.link(1, 2).heal();
+    topic.start(1);
+    topic.assertHealed();
+  }
+
+  @Test
+  void aLeaderThatWakesAfterItsSessionAcknowledgesNothingAlone() {
+    WireClient client = topic.cluster.connect(1);
+    produce(1, 100);
+    topic.cluster.pause(1, 12 * ReplicatedTopic.SECOND_NS);
+    topic.cluster.link(SimulatedCluster.CONTROLLER, 1).slowBy(200_000_000);
+    ProduceResponse response = client.ask(9, Topics.request(1, "t", Map.of(0, topic.nextBatch())));
+
+    assertThat(Topics.error(response.responses().getFirst().partitionResponses().getFirst()))
+        .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
   }
 
   /** The controller checks the balance every 20 s. */

@@ -128,6 +128,10 @@ public final class SimulatedCluster {
     machines.get(node).process.stallSyncs(durationNs);
   }
 
+  public void pause(int node, long durationNs) {
+    machines.get(node).process.pause(durationNs);
+  }
+
   /** Ends a node in order. */
   public void stop(int node) {
     await(machines.get(node).broker.stop().toCompletableFuture());
