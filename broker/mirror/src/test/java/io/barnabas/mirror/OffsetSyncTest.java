@@ -2,12 +2,14 @@ package io.barnabas.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.coordinator.group.offset.OffsetCopies;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.mirror.MirrorCommand;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -133,6 +135,11 @@ class OffsetSyncTest {
     assertThat(LinkedClusters.error(coordinator.ask(10, copy)))
         .isEqualTo(ErrorCode.UNKNOWN_TOPIC_ID);
     assertThat(offsets()).containsOnly(5L);
+    // The controller has to ignore the ACL, or the brokers could not fetch it.
+    Map<String, String> lenient = new HashMap<>(LinkedClusters.AUTHORIZER);
+    lenient.put("super.users", "User:ANONYMOUS");
+    both.cluster.kill(SimulatedCluster.CONTROLLER);
+    both.cluster.start(SimulatedCluster.CONTROLLER, lenient);
     // This ACL also blocks the followers, so the coordinator can neither commit nor serve reads.
     both.addAcls(both.destination, "DENY User:* CLUSTER_ACTION CLUSTER kafka-cluster");
     both.settle();

@@ -132,7 +132,8 @@ public final class HandOver {
 
   /** Whether a follower that could be elected may lack something that was acknowledged. */
   public boolean wouldLoseRecords() {
-    return inSync.size() > 1 && followersEnd() < acknowledgedEnd;
+    return inSync.size() > 1
+        && Math.max(followersEnd(), replica.log().highWatermark()) < acknowledgedEnd;
   }
 
   /** Whether another broker leads, although the metadata may not say so yet. */
@@ -144,6 +145,9 @@ public final class HandOver {
    * Has another replica take over, if it gets all that this one has acknowledged. Completes with
    * the offset below which the successor has the log, or empty if this leader stays.
    *
+   * <p>A follower that has never fetched in this epoch is no successor. So leadership does not go
+   * round among brokers that are all cut off from each other.
+   *
    * @param drains whether the writes that are under way may complete first
    */
   public CompletionStage<OptionalLong> begin(IsrChangeReason reason, boolean drains) {
@@ -151,7 +155,7 @@ public final class HandOver {
     if (attempt != null
         || isDone
         || nowNs - notBeforeNs < 0
-        || inSync.size() < 2
+        || followersEnd() < 0
         || inSync.isBelowMinimum()
         || !replica.world().inSyncChanges().mayPropose(reason)) {
       return CompletableFuture.completedStage(OptionalLong.empty());

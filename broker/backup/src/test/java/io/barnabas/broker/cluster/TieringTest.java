@@ -80,6 +80,7 @@ class TieringTest {
     takeStoreDown();
     tiered.deleteRecords(offset);
     topic.kill(1);
+    topic.pass(1); // the new leader may learn of its election last
     tiered.bucket.calm();
     tiered.fill(30).assertStartsAt(offset);
     assertThat(tiered.offset(-5)).isGreaterThan(55);

@@ -151,14 +151,16 @@ class ClientsInAccidentsTest {
         topic.cluster.link(other, node).cut();
       }
     }
-    assertThat(heartbeat(client, -1).errorCode()).isEqualTo(ErrorCode.NOT_COORDINATOR.code());
+    assertThat(heartbeat(client, -1).errorCode())
+        .as("its commit times out")
+        .isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE.code());
 
     assertThat(heartbeat(client, 0).errorCode())
         .isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE.code());
     OffsetFetchResponse read = client.ask(5, new OffsetFetchRequest().groupId(GROUP).topics(null));
     assertThat(read.errorCode())
         .as("it may be deposed")
-        .isEqualTo(ErrorCode.NOT_COORDINATOR.code());
+        .isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE.code());
   }
 
   private static ConsumerGroupHeartbeatResponse heartbeat(WireClient client, int epoch) {

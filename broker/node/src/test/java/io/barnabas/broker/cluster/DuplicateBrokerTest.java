@@ -102,15 +102,14 @@ class DuplicateBrokerTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void theShortSessionDoesNotGiveTheIdAway(boolean hasSameDirectory) throws IOException {
+  void aCutWithinTheSessionDoesNotGiveTheIdAway(boolean hasSameDirectory) throws IOException {
     CompletableFuture<Broker> second = startWithDuplicate(hasSameDirectory, 2);
-    cluster.start(3, 4); // so that the silent broker is a minority
     cluster.link(1, CONTROLLER).cut();
     pass(6_000);
     cluster.link(1, CONTROLLER).heal();
     pass(12_000);
 
-    assertThat(warnings.with("Broker 1 is fenced")).hasSize(1);
+    assertThat(warnings.with("Broker 1 is fenced")).isEmpty();
     assertThat(second).isNotDone();
   }
 
