@@ -178,7 +178,7 @@ public final class Heartbeats {
     return areReportsRead;
   }
 
-  /** The report has changed. */
+  /** Sends the next heartbeat early, because the broker's report has changed. */
   public void onNews() {
     long nowNs = home.clock().monotonicNs();
     if (inService.isDone() && !isLocal) {

@@ -60,7 +60,7 @@ public final class IsrProposals {
             (_, failure) -> failures.add(failure == null || proposal.reason() != null ? 0 : 1));
   }
 
-  /** How many proposals of the kinds that Kafka has have failed. Any thread. */
+  /** The number of failed proposals, not counting early verdicts, which Kafka lacks. Any thread. */
   public long failures() {
     return failures.sum();
   }
