@@ -76,6 +76,6 @@ spec:
         {{- if eq $script "provision" }}
         {{- $config := default dict $values.config }}
         - {name: PARTITIONS, value: {{ dig "num.partitions" -1 $config | toString | quote }}}
-        - {name: REPLICATION_FACTOR, value: {{ dig "default.replication.factor" (min 3 $values.replicas) $config | toString | quote }}}
+        - {name: REPLICATION_FACTOR, value: {{ dig "default.replication.factor" (ternary 3 -1 (ge (int $values.replicas) 3)) $config | toString | quote }}}
         {{- end }}
 {{- end }}

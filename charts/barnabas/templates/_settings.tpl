@@ -9,9 +9,12 @@
 {{- $defaults := dict
   "balancer.enable" true
   "config.providers" "env,file,dir"
-  "default.replication.factor" (min 3 $values.replicas)
   "min.insync.replicas" (min 2 $values.replicas)
   "replica.selector.class" "org.apache.kafka.common.replica.RackAwareReplicaSelector" }}
+{{- /* In a smaller cluster, topics gain replicas as it grows. */}}
+{{- if ge (int $values.replicas) 3 }}
+{{- $_ := set $defaults "default.replication.factor" 3 }}
+{{- end }}
 {{- $fixed := dict
   "controller.listener.names" "CONTROLLER"
   "controller.quorum.bootstrap.servers" (printf "%s:9093" (include "barnabas.voters" $root | replace " " ":9093,"))

@@ -2,9 +2,9 @@ package io.barnabas.server;
 
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.InvalidConfigException;
-import io.barnabas.config.OpenListeners;
 import io.barnabas.config.SecurityFiles;
 import io.barnabas.environment.real.NioVolume;
+import io.barnabas.environment.real.UsedFolders;
 import io.barnabas.environment.text.ShellWord;
 import io.barnabas.log.folder.MetaProperties;
 import java.io.IOException;
@@ -16,16 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The directory that a release archive was unpacked into.
  *
  * @param kafkaData Apache Kafka's default log directory
  */
-record Installation(Path home, Path kafkaData) {
+record Installation(Path home, Path kafkaData, UsedFolders used) {
   Installation(Path home) {
-    this(home, Path.of("/tmp/kafka-logs"));
+    this(home, Path.of("/tmp/kafka-logs"), UsedFolders.OF_USER);
   }
 
   /** Returns the default log directory. */
@@ -35,8 +34,7 @@ record Installation(Path home, Path kafkaData) {
 
   /**
    * Prevents an accidental start with no data at the old broker's address. That could happen to a
-   * release unpacked beside the previous one, or with Kafka settings that rely on Kafka's default
-   * log directory.
+   * newly unpacked release, or with Kafka settings that rely on Kafka's default log directory.
    *
    * @return a warning instead of an exception, if the operator chose the default directory earlier
    *     and has since deleted it
@@ -55,7 +53,11 @@ record Installation(Path home, Path kafkaData) {
     String found =
         "log.dirs is not set, and another installation has data in %s. To use it, stop that broker and set log.dirs to it"
             .formatted(
-                others.stream().sorted().map(Path::toString).collect(Collectors.joining(", ")));
+                others.stream()
+                    .distinct()
+                    .sorted()
+                    .map(Path::toString)
+                    .collect(Collectors.joining(", ")));
     if (Files.exists(choice())) {
       return Optional.of(found + ". This broker starts with no data");
     }
@@ -63,33 +65,9 @@ record Installation(Path home, Path kafkaData) {
         found + ". To start with no data, run mkdir " + ShellWord.of(data().toString()));
   }
 
-  /**
-   * Prevents a secured container from serving its data to everybody, as it would if it were created
-   * again without its security volume, or started past the entry point.
-   *
-   * @throws InvalidConfigException if the data or the image is marked, and a listener is open or
-   *     none is encrypted
-   */
-  void requireSecurityKept(BrokerConfig config) {
-    Optional<String> why = OpenListeners.whyNotSecured(config);
-    if (why.isEmpty()) {
-      return;
-    }
-    List<String> marks =
-        Stream.concat(
-                Stream.of(home.resolve("config/security")),
-                config.storage().logDirs().stream().map(Path::of))
-            .map(folder -> folder.resolve(SecurityFiles.MARK))
-            .filter(Files::isRegularFile)
-            .map(Path::toString)
-            .toList();
-    if (!marks.isEmpty()) {
-      throw new InvalidConfigException(
-          ("This broker was secured in a container, but its settings now %s. Mount"
-                  + " its security volume at %s, and start it by the image's entry point. To run it"
-                  + " without security, delete %s")
-              .formatted(why.get(), SecurityFiles.CONTAINER_FOLDER, String.join(" and ", marks)));
-    }
+  /** A container's security volume holds the mark, so it applies to data that is new too. */
+  boolean isSecuredContainer() {
+    return Files.isRegularFile(home.resolve("config/security").resolve(SecurityFiles.MARK));
   }
 
   private List<Path> dataLeftBehind(BrokerConfig config) {
@@ -100,10 +78,25 @@ record Installation(Path home, Path kafkaData) {
     if (usesDefault && isRelease(home)) {
       others.addAll(dataOfNeighbours());
     }
+    if (usesDefault && !Files.exists(home.resolve("pom.xml"))) {
+      others.addAll(dataServedAt(NodeDirectories.addressOf(config)));
+    }
     if (usesDefault && !config.cluster().isAlone() && hasKafkaRunAs(config)) {
       others.add(kafkaData);
     }
     return others;
+  }
+
+  /** Finds the data that this user's brokers have served where this one would. */
+  private List<Path> dataServedAt(String address) {
+    return used.all().stream()
+        .filter(
+            it ->
+                it.address().endsWith(address)
+                    || (it.address().startsWith(":") && address.endsWith(it.address())))
+        .map(it -> Path.of(it.folder()))
+        .filter(it -> Files.exists(it.resolve(MetaProperties.FILE_NAME)))
+        .toList();
   }
 
   /**

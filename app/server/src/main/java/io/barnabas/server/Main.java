@@ -13,6 +13,7 @@ import io.barnabas.console.Console;
 import io.barnabas.console.Probes;
 import io.barnabas.console.login.LoginConfig;
 import io.barnabas.environment.Defects;
+import io.barnabas.environment.real.SystemClock;
 import io.barnabas.log.LogException;
 import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.network.ProcessResources;
@@ -28,6 +29,7 @@ import io.barnabas.server.console.ConsoleStart;
 import io.barnabas.server.logging.BrokerLogging;
 import java.net.BindException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -52,11 +54,14 @@ public final class Main {
     Systemd systemd = Systemd.of(System.getenv());
     ShutdownHook hook = ShutdownHook.install(systemd::stopping, logging::close);
     try {
-      BrokerConfig config = CommandLine.parse(List.of(arguments)).config(hostDefaults());
-      List<String> loggingWarnings = logging.configure(config.logging());
+      BrokerConfig given = CommandLine.parse(List.of(arguments)).config(hostDefaults());
+      List<String> warnings = new ArrayList<>(logging.configure(given.logging()));
       logging.keep(LogLevel.INFO, "Starting, process id " + ProcessHandle.current().pid());
-      NodeDirectories directories = new NodeDirectories(config);
-      BrokerBudget budget = check(config, directories, loggingWarnings, logging);
+      NodeDirectories directories = new NodeDirectories(given);
+      RunHistory history = new RunHistory(directories, new SystemClock());
+      BrokerConfig config = history.applyTo(given, hostDefaults(), installation());
+      warnings.addAll(history.warnings());
+      BrokerBudget budget = check(config, directories, warnings, logging);
       if (systemd.isPresent()) {
         directories.followUmask();
       }
@@ -67,12 +72,14 @@ public final class Main {
           new StartControl(
               hook.requested(),
               systemd::onControllerWait,
-              recovery -> strimzi.ifPresent(it -> it.onRecovery(recovery)));
+              recovery -> strimzi.ifPresent(it -> it.onRecovery(recovery)),
+              history.clock());
       BrokerProcess process = BrokerProcess.start(budget, control, schemas, CopyDetector.factory());
       schemas.onStarted(process);
       // Clients are served from here on, so a signal must find the hook while the console starts.
       CompletableFuture<Optional<Console>> console = new CompletableFuture<>();
       hook.onStarted(() -> shutDown(process, schemas, console, http, logging));
+      history.record(config);
       directories.noteUse().forEach(it -> print(logging, LogLevel.WARN, "Warning: " + it));
       OpenJmxPort.warning(System.getProperties())
           .ifPresent(warning -> print(logging, LogLevel.WARN, "Warning: " + warning));
@@ -112,16 +119,16 @@ public final class Main {
   private static BrokerBudget check(
       BrokerConfig config,
       NodeDirectories directories,
-      List<String> loggingWarnings,
+      List<String> earlierWarnings,
       BrokerLogging logging) {
     var _ = ConsoleStart.alertChannels(config);
     List<String> diskWarnings = directories.requireDisks();
-    installation().requireSecurityKept(config);
+
     Optional<String> dataLeftBehind = installation().requireNoDataLeftBehind(config);
     BrokerBudget budget = BrokerBudget.of(config, ProcessResources.budget(1));
     Stream.of(
             config.warnings().stream(),
-            loggingWarnings.stream(),
+            earlierWarnings.stream(),
             diskWarnings.stream(),
             dataLeftBehind.stream(),
             budget.warnings(budget.config()).stream(),

@@ -3,6 +3,7 @@ package io.barnabas.server;
 import io.barnabas.broker.storage.ForeignDirectoryException;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.Listener;
 import io.barnabas.config.ObjectStoreConfig;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.real.MountTable;
@@ -43,7 +44,21 @@ record NodeDirectories(BrokerConfig config) {
     return Path.of(config.storage().metadataLogDir());
   }
 
-  private Stream<Path> all() {
+  /** Those that hold data now. The others may be the bare mount points of absent disks. */
+  List<Path> used() {
+    return all().filter(it -> Files.exists(it.resolve(MetaProperties.FILE_NAME))).toList();
+  }
+
+  /** The first listener as {@code HOST:PORT}, without the host if it binds all interfaces. */
+  static String addressOf(BrokerConfig config) {
+    return Stream.concat(
+            config.listeners().bound().stream(), config.listeners().controllers().stream())
+        .map(it -> (Listener.isWildcard(it.host()) ? "" : it.host()) + ":" + it.port())
+        .findFirst()
+        .orElse(":0");
+  }
+
+  Stream<Path> all() {
     return Stream.concat(logDirs().stream(), Stream.of(metadataDir())).distinct();
   }
 
@@ -71,7 +86,9 @@ record NodeDirectories(BrokerConfig config) {
 
   /** Makes later starts expect the disks that are in use now. Returns warnings for the operator. */
   List<String> noteUse() {
-    return all().flatMap(it -> MountTable.OF_MACHINE.noteUse(it).stream()).toList();
+    return used().stream()
+        .flatMap(it -> MountTable.OF_MACHINE.noteUse(it, addressOf(config)).stream())
+        .toList();
   }
 
   /** Closes records and logs to other users, if the umask closes new files to them. */

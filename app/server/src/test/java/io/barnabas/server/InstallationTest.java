@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.HostDefaults;
+import io.barnabas.environment.real.UsedFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,38 +32,25 @@ class InstallationTest {
 
   private Optional<String> start(Map<String, String> settings) {
     Installation second =
-        new Installation(folder.resolve("barnabas-0.4.0"), folder.resolve("kafka-logs"));
+        new Installation(
+            folder.resolve("barnabas-0.4.0"),
+            folder.resolve("kafka-logs"),
+            new UsedFolders(List.of(folder.resolve("used"))));
     return second.requireNoDataLeftBehind(
         BrokerConfig.parse(settings, new HostDefaults(1, second.data().toString())));
   }
 
   @Test
-  void securedDataIsServedOnlyWhereClientsAreChecked() throws IOException {
-    Map<String, String> open = Map.of("listeners", "PLAINTEXT://:9092");
-    assertThatCode(() -> checkSecurity(open)).doesNotThrowAnyException();
+  void dataThatWasServedAtTheSameAddressIsNotPassedOver() throws IOException {
+    create("srv/kafka", "meta.properties");
+    Path old = folder.resolve("srv/kafka");
+    Files.writeString(
+        folder.resolve("used"), old + "\t\t:9092\n" + folder.resolve("gone") + "\t\t:9192\n");
 
-    create("data", "secured");
-    assertThatThrownBy(() -> checkSecurity(open))
-        .hasMessageContaining("delete " + folder.resolve("data/secured"));
-    assertThatCode(() -> checkSecurity(Map.of("listeners", "SASL_SSL://:9092")))
-        .doesNotThrowAnyException();
-  }
-
-  @Test
-  void anAuthorizerDoesNotReplaceTheEncryptionOfSecuredData() throws IOException {
-    create("data", "secured");
-    Map<String, String> settings =
-        Map.of(
-            "listeners", "PLAINTEXT://:9092",
-            "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
-
-    assertThatThrownBy(() -> checkSecurity(settings)).hasMessageContaining("encrypt nothing");
-  }
-
-  private void checkSecurity(Map<String, String> settings) {
-    new Installation(folder)
-        .requireSecurityKept(
-            BrokerConfig.parse(settings, new HostDefaults(1, folder.resolve("data").toString())));
+    assertThatThrownBy(() -> start(Map.of("host.name", "localhost")))
+        .hasMessageContaining("has data in " + old);
+    assertThat(start(Map.of("port", "9192"))).isEmpty();
+    assertThat(start(Map.of("log.dirs", folder.resolve("second").toString()))).isEmpty();
   }
 
   @Test

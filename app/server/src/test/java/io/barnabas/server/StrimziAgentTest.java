@@ -8,6 +8,7 @@ import io.barnabas.broker.BrokerProcess;
 import io.barnabas.broker.StartControl;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.HostDefaults;
+import io.barnabas.environment.real.SystemClock;
 import io.barnabas.network.ProcessResources;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -81,7 +82,8 @@ class StrimziAgentTest {
 
     BrokerProcess.start(
             BrokerBudget.of(config, ProcessResources.budget(1)),
-            new StartControl(new CompletableFuture<>(), _ -> {}, recoveries::add))
+            new StartControl(
+                new CompletableFuture<>(), _ -> {}, recoveries::add, new SystemClock()))
         .stop();
 
     assertThat(recoveries).singleElement().matches(it -> it.toCompletableFuture().isDone());

@@ -173,7 +173,8 @@ final class DeletedTopics {
               "The deleted topic {} stays in remote storage for {} ms",
               topic.name(),
               config.graceMs());
-          return write(new Deletion(1, Deletion.State.KEPT, nowMs(), topic));
+          return write(
+              new Deletion(1, Deletion.State.KEPT, store.shard().clock().stampMs(), topic));
         });
   }
 
@@ -313,6 +314,6 @@ final class DeletedTopics {
   }
 
   private long nowMs() {
-    return store.shard().clock().wallMs();
+    return store.shard().clock().nowForAge(config.graceMs());
   }
 }

@@ -110,7 +110,8 @@ final class RestorePointExpiry {
 
   private CompletionStage<Void> expire(RestorePoints all) {
     List<RestorePoint.Name> names = all.names();
-    int first = firstKept(all, store.shard().clock().wallMs(), config.windowMs());
+    int first =
+        firstKept(all, store.shard().clock().nowForAge(config.windowMs()), config.windowMs());
     // Keep the last complete point before the window. A restore needs it to reach the start of the
     // window, or if no later point is complete.
     List<RestorePoint.Name> spared =

@@ -10,6 +10,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.broker.cluster.ImageWait;
 import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.MinInSync;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
 import io.barnabas.metadata.image.BrokerRegistration;
@@ -165,7 +166,7 @@ final class ShutdownBackup {
     ClusterImage image = current.controller().image();
     List<SavedLog.Key> keys = new ArrayList<>();
     for (TopicImage topic : image.topics().all()) {
-      int minIsr = EffectiveConfig.ofTopic(config, image, topic.name()).minInsyncReplicas();
+      MinInSync minIsr = EffectiveConfig.ofTopic(config, image, topic.name()).minInSync();
       for (int i = 0; i < topic.partitions().size(); i++) {
         PartitionImage partition = topic.partitions().get(i);
         long successors =
@@ -178,7 +179,7 @@ final class ShutdownBackup {
                 && !frozen.isSaved(key);
         if ((isOffline || partition.isr().stream().anyMatch(stopping::contains))
             && !staying.contains(partition.leader())
-            && successors < Math.min(minIsr, partition.replicas().size())
+            && successors < minIsr.of(partition.replicaSet().replicationFactor())
             && !frozen.isSavedHere(key)) {
           keys.add(key);
         }

@@ -228,14 +228,10 @@ final class Destination {
    * least this cluster's default.
    */
   int replicasFor(MetadataResponseTopic origin) {
-    Set<Integer> draining = Drains.of(image()).brokers();
-    long brokers =
-        image().brokers().values().stream()
-            .filter(it -> !it.isCordoned() && !draining.contains(it.id()))
-            .count();
+    int brokers = Drains.of(image()).usableBrokers(image());
     int theirs =
         origin.partitions().stream().mapToInt(it -> it.replicaNodes().size()).min().orElse(1);
-    return (int) Math.max(config().defaultReplicationFactor(), Math.min(theirs, brokers));
+    return Math.max(config().defaultReplicationFactor(brokers), Math.min(theirs, brokers));
   }
 
   CompletionStage<Void> createOffsetsTopic() {

@@ -4,6 +4,7 @@ import static io.barnabas.environment.Stages.outcome;
 import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Stages;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.image.ConfigResource;
@@ -110,6 +111,8 @@ final class TopicSync {
   private CompletionStage<Void> createDescribed(
       Source source, List<DescribeConfigsResult> described) {
     CopiedSettings settings = new CopiedSettings(local.config());
+    // With fewer brokers, the controller chooses the factor, and raises it as the cluster grows.
+    int wanted = local.config().defaultReplicationFactor(BrokerConfig.FULL_REPLICATION_FACTOR);
     List<CreatableTopic> topics = new ArrayList<>();
     for (DescribeConfigsResult result : described) {
       String name = result.resourceName();
@@ -127,7 +130,7 @@ final class TopicSync {
                   new CreatableTopic()
                       .name(name)
                       .numPartitions(origin.partitions().size())
-                      .replicationFactor((short) replicas)
+                      .replicationFactor((short) (replicas < wanted ? -1 : replicas))
                       .configs(
                           outcome.overrides().entrySet().stream()
                               .map(

@@ -13,7 +13,6 @@ import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.real.DiskThreads;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.ProcessTasks;
-import io.barnabas.environment.real.SystemClock;
 import io.barnabas.environment.real.SystemRandomness;
 import io.barnabas.network.NettyShards;
 import io.barnabas.network.ProcessResources;
@@ -73,7 +72,7 @@ public final class BrokerProcess {
             Path.of(config.storage().metadataLogDir()));
     NettyShards shards =
         NettyShards.start(
-            budget, new SystemClock(), _ -> new SystemRandomness(), diskThreads::diskOf);
+            budget, control.clock(), _ -> new SystemRandomness(), diskThreads::diskOf);
     ProcessTasks.forgetDefects();
     shards.all().forEach(it -> ProcessTasks.add(it.supervisor()));
     applyZooKeeperNameCheck(config);

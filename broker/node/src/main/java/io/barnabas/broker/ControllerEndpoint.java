@@ -116,6 +116,11 @@ final class ControllerEndpoint implements ClusterMember.Door {
   }
 
   @Override
+  public CompletionStage<Void> requireNoCallers() {
+    return FormerPeers.requireNone(config, home, network);
+  }
+
+  @Override
   public <T> CompletionStage<T> unlessAbandoned(CompletionStage<T> wait) {
     CompletionStage<T> ended =
         control
@@ -222,12 +227,21 @@ final class ControllerEndpoint implements ClusterMember.Door {
   private TopicGrowth topicGrowth(Controller controller) {
     return new TopicGrowth(
         controller,
+        Math.min(
+            BrokerConfig.FULL_REPLICATION_FACTOR,
+            config.defaultReplicationFactor(Integer.MAX_VALUE)),
         Map.of(
+            InternalTopics.SHARE_STATE,
+            (int) config.shares().topicReplicationFactor(),
             InternalTopics.OFFSETS,
             (int) config.coordinator().offsetsTopicReplicationFactor(),
             InternalTopics.TRANSACTIONS,
             (int) config.transactions().topicReplicationFactor()),
-        Map.of(InternalTopics.TRANSACTIONS, config.transactions().topicMinInSync()));
+        Map.of(
+            InternalTopics.TRANSACTIONS,
+            config.transactions().topicMinInSync(),
+            InternalTopics.SHARE_STATE,
+            config.shares().topicMinInSync()));
   }
 
   /** Tells the id of each connection that ends. */

@@ -2,6 +2,7 @@ package io.barnabas.broker;
 
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.group.EndOffsets;
 import io.barnabas.broker.group.HostedGroups;
 import io.barnabas.broker.group.NoShareStates;
 import io.barnabas.broker.handler.CoordinatorType;
@@ -79,8 +80,16 @@ public record Coordination(
     HostedShares shares =
         new HostedShares(
             config, member.image(), member.partitions(), controller, forShareState, forDeadLetters);
+    OtherBrokers forQuestions =
+        new OtherBrokers(config, shards, transport, member.image()).forRepeatableRequests();
     HostedCoordinators<GroupCoordinator> groups =
-        HostedGroups.start(config, shards, member, counters, shares::states);
+        HostedGroups.start(
+            config,
+            shards,
+            member,
+            counters,
+            shares::states,
+            new EndOffsets(member.partitions(), forQuestions));
 
     List<ProducerIds> producerIds =
         shards.stream()
@@ -89,8 +98,6 @@ public record Coordination(
     Markers markers = new Markers(member.image(), member.partitions(), groups);
     // A marker waits for its replicas; no producer's question is to wait behind it.
     OtherBrokers forMarkers =
-        new OtherBrokers(config, shards, transport, member.image()).forRepeatableRequests();
-    OtherBrokers forQuestions =
         new OtherBrokers(config, shards, transport, member.image()).forRepeatableRequests();
     List<OtherBrokers> others = List.of(forMarkers, forQuestions, forShareState, forDeadLetters);
     member

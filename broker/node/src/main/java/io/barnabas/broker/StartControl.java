@@ -1,5 +1,8 @@
 package io.barnabas.broker;
 
+import io.barnabas.environment.Clock;
+import io.barnabas.environment.SteadyClock;
+import io.barnabas.environment.real.SystemClock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -10,16 +13,18 @@ import java.util.function.Consumer;
  * @param abandoned once it completes, a start that waits for other nodes fails
  * @param onControllerWait gets each wait for the controllers or ZooKeeper as it begins
  * @param onRecovery gets the recovery of the log directories as it begins
+ * @param clock the clock of a node on a real machine
  */
 public record StartControl(
     CompletionStage<?> abandoned,
     Consumer<CompletionStage<?>> onControllerWait,
-    Consumer<CompletionStage<?>> onRecovery) {
+    Consumer<CompletionStage<?>> onRecovery,
+    Clock clock) {
   public static StartControl none() {
     return until(new CompletableFuture<>());
   }
 
   public static StartControl until(CompletionStage<?> abandoned) {
-    return new StartControl(abandoned, _ -> {}, _ -> {});
+    return new StartControl(abandoned, _ -> {}, _ -> {}, new SteadyClock(new SystemClock()));
   }
 }

@@ -93,7 +93,7 @@ class SmallHeapTest {
   @Test
   void aPartitionWithTooManySegmentsIsRefusedWhileOthersGoOn() {
     topics.delete("orders");
-    topics.create("history", 2, Map.of("segment.ms", "1"));
+    topics.create("history", 2, Map.of("segment.ms", "60000"));
     broker.runForMs(2_000);
     int days = 0;
     while (days < 300 && produceOfDay(0, days) == ErrorCode.NONE) {

@@ -36,7 +36,7 @@ record Target(ClusterImage image, String name, TopicConfig config, Outage outage
       if (leader == null
           || leader.isFenced()
           || partition.isr().size()
-              < Math.min(config.minInsyncReplicas(), partition.replicas().size())) {
+              < config.minInSync().of(partition.replicaSet().replicationFactor())) {
         unwritable.add(index);
       }
     }

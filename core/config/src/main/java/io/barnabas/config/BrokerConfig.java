@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * #withDynamic}.
  */
 public final class BrokerConfig {
+  /** The default replication factor in a cluster that has enough brokers. */
+  public static final int FULL_REPLICATION_FACTOR = 3;
+
   private static final int UNASSIGNED_BROKER_ID = -1;
 
   /** Kafka 4 starts with these left blank, as an unset variable in a Compose file leaves them. */
@@ -424,9 +427,11 @@ public final class BrokerConfig {
     return values.intOf("num.partitions");
   }
 
-  /** Replicas of a topic created without a number of them. */
-  public int defaultReplicationFactor() {
-    return values.intOf("default.replication.factor");
+  /** Replicas of a topic created without a number of them, in a cluster of so many brokers. */
+  public int defaultReplicationFactor(int brokers) {
+    return sets("default.replication.factor")
+        ? values.intOf("default.replication.factor")
+        : Math.clamp(brokers, 1, FULL_REPLICATION_FACTOR);
   }
 
   public boolean autoCreateTopicsEnable() {

@@ -20,6 +20,7 @@ public final class ConfigDescription {
   private final BrokerConfig broker;
 
   private final ConfigLayers shown;
+  private final int replicas;
 
   public ConfigDescription(BrokerConfig broker) {
     this(broker, broker.layers().dynamicBroker(), broker.layers().dynamicDefault());
@@ -30,8 +31,18 @@ public final class ConfigDescription {
    * be applied here: tools delete only what they see.
    */
   public ConfigDescription(BrokerConfig broker, Map<String, String> own, Map<String, String> all) {
+    this(broker, new ConfigLayers(own, all, broker.layers().statics()), 1);
+  }
+
+  private ConfigDescription(BrokerConfig broker, ConfigLayers shown, int replicas) {
     this.broker = broker;
-    this.shown = new ConfigLayers(own, all, broker.layers().statics());
+    this.shown = shown;
+    this.replicas = replicas;
+  }
+
+  /** Shows the defaults that apply to a topic with this replication factor. */
+  public ConfigDescription withReplicationFactor(int factor) {
+    return new ConfigDescription(broker, shown, factor);
   }
 
   /** All configs of a topic, given what is set for it. */
@@ -50,7 +61,7 @@ public final class ConfigDescription {
       synonyms.addAll(brokerSynonyms(names.getFirst().name()));
     }
     String text = TopicConfig.text(broker.layers(), overrides, key.name());
-    String value = text != null ? key.canonical(text) : key.defaultValue();
+    String value = text != null ? key.canonical(text) : replicationDefault(key, key.defaultValue());
     return new ConfigEntry(key, value, sourceOf(synonyms), false, List.copyOf(synonyms));
   }
 
@@ -94,7 +105,9 @@ public final class ConfigDescription {
    */
   public List<ConfigEntry> ofBroker() {
     Map<String, String> applied = ConfigTable.BROKER.usable(shown.dynamicDefault());
-    return new ConfigDescription(broker, shown.dynamicBroker(), applied).brokerEntries();
+    return new ConfigDescription(broker, shown.dynamicBroker(), applied)
+        .withReplicationFactor(replicas)
+        .brokerEntries();
   }
 
   private List<ConfigEntry> brokerEntries() {
@@ -125,7 +138,15 @@ public final class ConfigDescription {
     return switch (key.name()) {
       case "socket.request.max.bytes" -> Integer.toString(broker.sockets().requestMaxBytes());
       case "max.broker.message.bytes" -> Integer.toString(broker.sockets().batchMaxBytes());
-      default -> broker.defaultText(key);
+      default -> replicationDefault(key, broker.defaultText(key));
+    };
+  }
+
+  private @Nullable String replicationDefault(ConfigKey key, @Nullable String otherwise) {
+    return switch (key.name()) {
+      case "default.replication.factor" -> Integer.toString(replicas);
+      case "min.insync.replicas" -> Integer.toString(MinInSync.defaultFor(replicas));
+      default -> otherwise;
     };
   }
 
@@ -182,7 +203,7 @@ public final class ConfigDescription {
 
   private @Nullable String textAt(ConfigSource source, String name, @Nullable ConfigKey key) {
     if (source == ConfigSource.DEFAULT_CONFIG) {
-      return key == null ? null : broker.defaultText(key);
+      return key == null ? null : replicationDefault(key, broker.defaultText(key));
     }
     return shown.layer(source).get(name);
   }

@@ -2,8 +2,9 @@ package io.barnabas.config;
 
 import io.barnabas.config.acl.Authorizer;
 import io.barnabas.protocol.Principal;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Warns of listeners at which everybody on the network may do everything. */
@@ -15,7 +16,7 @@ public final class OpenListeners {
     return config.authorizer().filter(OpenListeners::keepsOut).isPresent()
         ? List.of()
         : all(config)
-            .filter(listener -> isOpen(config, listener))
+            .filter(listener -> !asksWho(config, listener) && !isLoopback(listener.host()))
             .map(
                 listener ->
                     "Everybody who reaches %s may read, change and delete everything. To let in only those you know: bin/barnabas secure"
@@ -23,14 +24,19 @@ public final class OpenListeners {
             .toList();
   }
 
-  /** Says what the settings do that those of a secured broker must not. */
-  public static Optional<String> whyNotSecured(BrokerConfig config) {
-    if (!warnings(config).isEmpty()) {
-      return Optional.of("let everybody in");
+  /** The parts of security that at least one listener has. */
+  static Set<LastRun.Protection> protections(BrokerConfig config) {
+    Set<LastRun.Protection> found = EnumSet.noneOf(LastRun.Protection.class);
+    if (all(config).anyMatch(it -> asksWho(config, it))) {
+      found.add(LastRun.Protection.LOGINS);
     }
-    return unencrypted(config).isEmpty() || all(config).anyMatch(it -> it.protocol().isEncrypted())
-        ? Optional.empty()
-        : Optional.of("encrypt nothing");
+    if (!config.layers().statics().getOrDefault("authorizer.class.name", "").isBlank()) {
+      found.add(LastRun.Protection.ACLS);
+    }
+    if (all(config).anyMatch(it -> it.protocol().isEncrypted())) {
+      found.add(LastRun.Protection.TLS);
+    }
+    return found;
   }
 
   /** The listeners without TLS that other machines can reach. */
@@ -51,11 +57,11 @@ public final class OpenListeners {
   }
 
   /** TLS alone asks nobody who it is. */
-  private static boolean isOpen(BrokerConfig config, Listener listener) {
+  private static boolean asksWho(BrokerConfig config, Listener listener) {
     boolean wantsCertificate =
         listener.protocol().isEncrypted()
             && "required".equalsIgnoreCase(config.textOf(listener.name(), "ssl.client.auth"));
-    return !listener.protocol().hasLogin() && !wantsCertificate && !isLoopback(listener.host());
+    return listener.protocol().hasLogin() || wantsCertificate;
   }
 
   /** Only this machine reaches these. */

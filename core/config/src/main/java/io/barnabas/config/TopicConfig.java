@@ -15,15 +15,15 @@ public final class TopicConfig {
 
   private final ConfigValues values;
   private final int maxMessageBytes;
-  private final int minInsyncReplicas;
+  private final MinInSync minInSync;
   private final String compressionType;
   private final boolean compacted;
   private final boolean deleted;
 
-  private TopicConfig(ConfigValues values) {
+  private TopicConfig(ConfigValues values, boolean setsMinInSync) {
     this.values = values;
     this.maxMessageBytes = values.intOf("max.message.bytes");
-    this.minInsyncReplicas = values.intOf("min.insync.replicas");
+    this.minInSync = new MinInSync(setsMinInSync ? values.intOf("min.insync.replicas") : 0);
     this.compressionType = values.stringOf("compression.type");
     List<String> policy = values.listOf("cleanup.policy");
     this.compacted = policy.contains("compact");
@@ -40,7 +40,8 @@ public final class TopicConfig {
   public static TopicConfig resolve(ConfigLayers broker, Map<String, String> committed) {
     Map<String, String> overrides = ConfigTable.TOPIC.usable(committed);
     return new TopicConfig(
-        ConfigValues.parse(ConfigTable.TOPIC, name -> text(broker, overrides, name)));
+        ConfigValues.parse(ConfigTable.TOPIC, name -> text(broker, overrides, name)),
+        text(broker, overrides, "min.insync.replicas") != null);
   }
 
   /** The text that counts for a topic; null for the table's default. */
@@ -93,8 +94,8 @@ public final class TopicConfig {
   }
 
   /** In-sync replicas without which {@code acks=all} is refused. */
-  public int minInsyncReplicas() {
-    return minInsyncReplicas;
+  public MinInSync minInSync() {
+    return minInSync;
   }
 
   /** The replicas whose sending to others out of sync is limited: * or partition:broker. */

@@ -18,4 +18,20 @@ public interface Clock {
   default long suspendedMs() {
     return 0;
   }
+
+  /**
+   * The time by which to judge whether something has reached an age limit, and may be deleted. It
+   * disregards a recent leap forward; see {@link SteadyClock}.
+   */
+  default long nowForAge(long limitMs) {
+    return wallMs();
+  }
+
+  /** The time from which an age is to count. It disregards a leap backward. */
+  default long stampMs() {
+    return wallMs();
+  }
+
+  /** Makes {@link #nowForAge} follow a leap forward at once. */
+  default void acceptLeap() {}
 }

@@ -8,6 +8,7 @@ import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.partition.PartitionLog;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,7 @@ class CorruptTimeIndexTest {
   void aRaisedTimestampDoesNotStopRetention() throws IOException {
     fixture.volume.flipBit(
         FIRST.timeIndex(), 8L * (fixture.volume.content(FIRST.timeIndex()).length - 12) + 6);
+    fixture.world.runFor(TimeUnit.MILLISECONDS.toNanos(log.config().retention().ms() * 2));
 
     fixture.await(log.deleteOldSegments());
 

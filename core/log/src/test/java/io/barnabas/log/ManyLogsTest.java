@@ -117,7 +117,8 @@ class ManyLogsTest {
     }
     fixture.volume.slowSyncsBy(SYNC_NS);
 
-    logs.forEach(log -> log.append(LogFixture.batch("a"), 0, AppendOrigin.CLIENT));
+    long nowMs = fixture.shard().clock().wallMs();
+    logs.forEach(log -> log.append(LogFixture.batchAt(nowMs, "a"), 0, AppendOrigin.CLIENT));
     fixture.world.runFor(4 * SYNC_NS);
 
     assertThat(logs).allMatch(log -> log.writtenOffset() == 1);

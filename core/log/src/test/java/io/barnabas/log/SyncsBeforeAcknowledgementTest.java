@@ -23,7 +23,14 @@ class SyncsBeforeAcknowledgementTest {
       new LogFixture(1, true, new JournalTerms(64 << 20, 2, 5_000), 4 << 20);
 
   private long syncsOf(PartitionLog log, int bytes, int epoch, AppendOrigin origin) {
-    ByteBuffer batch = batch("x".repeat(bytes));
+    return syncsOf(
+        log,
+        LogFixture.batchAt(fixture.shard().clock().wallMs(), "x".repeat(bytes)),
+        epoch,
+        origin);
+  }
+
+  private long syncsOf(PartitionLog log, ByteBuffer batch, int epoch, AppendOrigin origin) {
     RecordBatch.at(batch, 0).assignOffset(origin == AppendOrigin.CLIENT ? 0 : log.logEndOffset());
     RecordBatch.at(batch, 0).assignPartitionLeaderEpoch(epoch);
     long startNs = fixture.world.nowNs();
@@ -47,6 +54,16 @@ class SyncsBeforeAcknowledgementTest {
     }
     assertThat(log.segmentCount()).isGreaterThan(3);
     assertThat(syncs).containsOnly(1L, 2L);
+  }
+
+  @Test
+  void onlyTheFirstLateBatchWaitsForItsArrivalToBeStored() {
+    PartitionLog log = fixture.open(LogFixture.CONFIG, StartPoint.UNKNOWN);
+    syncsOf(log, 100, 0, AppendOrigin.CLIENT);
+    fixture.volume.slowSyncsBy(SYNC_NS);
+
+    assertThat(syncsOf(log, batch("late"), 0, AppendOrigin.CLIENT)).isEqualTo(3);
+    assertThat(syncsOf(log, batch("late"), 0, AppendOrigin.CLIENT)).isEqualTo(1);
   }
 
   @Test
@@ -81,7 +98,7 @@ class SyncsBeforeAcknowledgementTest {
                   StartPoint.UNKNOWN,
                   new LogListener() {},
                   fixture.journal())));
-      fixture.append(others.getLast(), batch("a"));
+      syncsOf(others.getLast(), 1, 0, AppendOrigin.CLIENT);
       fixture.await(others.getLast().flush());
     }
     fixture.volume.slowSyncsBy(SYNC_NS);

@@ -4,6 +4,7 @@ import io.barnabas.environment.Defects;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.partition.LogArrivals;
 import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.mirrorsource.CopyState.Comparing;
 import io.barnabas.mirrorsource.CopyState.Copying;
@@ -338,6 +339,7 @@ final class PartitionMirror {
     if (bytes.hasRemaining()) {
       RecordBatch newest = batches.isEmpty() ? null : batches.getLast();
       int epoch = newest == null ? -1 : newest.partitionLeaderEpoch();
+      new LogArrivals(log()).noteIfNewest(newest, contact.endOffset());
       written = target.append(bytes).toCompletableFuture();
       if (written.isCompletedExceptionally()) {
         retryIf(written.exceptionNow());

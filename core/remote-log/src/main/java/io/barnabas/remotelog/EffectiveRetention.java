@@ -7,6 +7,9 @@ import java.util.concurrent.CompletionStage;
 
 /** Applies a topic's retention to one replica, except for limits that a restore has suspended. */
 public final class EffectiveRetention {
+  /** A restore suspends retention for at least this long. */
+  private static final long MIN_HOLD_MS = 86_400_000;
+
   private final TieredLog log;
 
   /** Whether the suspension was ended early because the disk was almost full. */
@@ -22,7 +25,8 @@ public final class EffectiveRetention {
     RemoteTerms.Suspension restored = log.terms().restored();
     boolean isSuspended =
         !hasResumed
-            && log.remote().shard().clock().wallMs() < restored.untilMs()
+            && log.remote().shard().clock().nowForAge(Math.max(all.ms(), MIN_HOLD_MS))
+                < restored.untilMs()
             && Math.max(log.local().sizeBytes(), log.isTiered() ? log.summary().sizeBytes() : 0)
                 <= restored.maxBytes();
     return isSuspended

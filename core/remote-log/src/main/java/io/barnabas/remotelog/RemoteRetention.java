@@ -1,6 +1,7 @@
 package io.barnabas.remotelog;
 
 import io.barnabas.log.LogConfig;
+import io.barnabas.log.partition.LogArrivals;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.remotelog.catalog.Catalog;
 import io.barnabas.remotelog.catalog.Extent;
@@ -35,7 +36,8 @@ record RemoteRetention(TieredLog log, Optional<LogCut> cut, boolean isMerging) {
    */
   static CompletionStage<Long> startByLocalPart(TieredLog log) {
     LogConfig.Retention limits = log.retention().limits();
-    long ageMs = log.remote().shard().clock().wallMs() - log.summary().maxTimestampMs();
+    long ageMs =
+        log.remote().shard().clock().nowForAge(limits.ms()) - log.summary().maxTimestampMs();
     boolean isRemoteOlder =
         !log.isRemote(log.startOffset()) || (!log.hasUnlistedRange() && ageMs > limits.ms());
     return log.tier().endOfExpired(isRemoteOlder ? limits.ms() : -1, limits.bytes());
@@ -64,7 +66,10 @@ record RemoteRetention(TieredLog log, Optional<LogCut> cut, boolean isMerging) {
 
   private boolean isExpired(Extent oldest, long logBytes) {
     LogConfig.Retention limits = log.retention().limits();
-    long ageMs = log.remote().shard().clock().wallMs() - oldest.maxTimestampMs();
+    long arrivedMs = new LogArrivals(log.local()).latestBelow(oldest.endOffset());
+    long ageMs =
+        log.remote().shard().clock().nowForAge(limits.ms())
+            - Math.max(oldest.maxTimestampMs(), arrivedMs);
     return expires()
         && oldest.endOffset() <= log.local().highWatermark()
         && ((limits.ms() >= 0 && ageMs > limits.ms())

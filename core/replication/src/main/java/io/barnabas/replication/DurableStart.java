@@ -35,11 +35,19 @@ final class DurableStart {
     checkpointed = Math.min(checkpointed, replica.log().logStartOffset());
   }
 
-  /** Awaits the deletion too: recovery trusts the checkpoint only if the leader epochs agree. */
+  /**
+   * Awaits the deletion too: recovery trusts the checkpoint only if the leader epochs agree. If the
+   * checkpoint is lost, it trusts the epochs only if the segment reaches their start.
+   */
   private void checkpoint(long offset) {
     isCheckpointing = true;
     Stages.whenDone(
-        replica.log().deleteRecordsBefore(offset).thenCompose(_ -> owner.checkpointStart()),
+        replica
+            .log()
+            .deleteRecordsBefore(offset)
+            .thenCompose(
+                _ -> replica.log().recoveryPoint() < offset ? replica.log().flush() : Stages.done())
+            .thenCompose(_ -> owner.checkpointStart()),
         (_, failure) -> {
           isCheckpointing = false;
           if (replica.role() instanceof PartitionFollower follower) {

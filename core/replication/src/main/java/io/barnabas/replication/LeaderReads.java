@@ -3,6 +3,7 @@ package io.barnabas.replication;
 import static io.barnabas.replication.PartitionLeader.refused;
 
 import io.barnabas.log.LeaderEpochs.EpochEnd;
+import io.barnabas.log.partition.LogArrivals;
 import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
 import java.util.HashMap;
@@ -115,9 +116,10 @@ final class LeaderReads {
     if (inSync.isInSync(reader.brokerId())) {
       return feed.readAhead(wanted, reading);
     }
-    return replica.terms().limitsSending()
-        ? feed.readLimited(wanted, reading, reader)
-        : feed.readWritten(wanted, reading);
+    return (replica.terms().limitsSending()
+            ? feed.readLimited(wanted, reading, reader)
+            : feed.readWritten(wanted, reading))
+        .thenApply(it -> it.with(new LogArrivals(replica.log()).marks()));
   }
 
   private OptionalInt nearerReplica(FetchPartition wanted, Reader reader) {

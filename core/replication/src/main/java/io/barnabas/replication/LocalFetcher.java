@@ -7,6 +7,7 @@ import io.barnabas.environment.Stages;
 import io.barnabas.log.LogException;
 import io.barnabas.log.partition.BackgroundCopy;
 import io.barnabas.log.partition.LocalTier;
+import io.barnabas.log.partition.LogArrivals;
 import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -134,7 +135,7 @@ final class LocalFetcher implements LeaderFetches {
             .logStartOffset(source.log().logStartOffset());
     int sizeBytes = batches.remaining();
     return asker
-        .take(answer)
+        .take(ArrivalMarks.addTo(answer, new LogArrivals(source.log()).marks()))
         // Producers may be waiting for the last piece.
         .thenCompose(
             _ ->

@@ -3,6 +3,7 @@ package io.barnabas.replication;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
 import io.barnabas.log.read.ReadResult;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,8 @@ final class LogReads {
         log.local().lastStableOffset(),
         log.startOffset(),
         null,
-        ReplicaRead.NONE);
+        ReplicaRead.NONE,
+        List.of());
   }
 
   /** Gives no records, though there may be some. */
@@ -56,6 +58,7 @@ final class LogReads {
         log.local().lastStableOffset(),
         log.startOffset(),
         diverging,
-        nearerReplica);
+        nearerReplica,
+        List.of());
   }
 }

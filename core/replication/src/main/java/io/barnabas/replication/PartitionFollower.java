@@ -9,6 +9,7 @@ import io.barnabas.environment.Timers.Timer;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
 import io.barnabas.log.partition.BackgroundCopy;
+import io.barnabas.log.partition.LogArrivals;
 import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -212,6 +213,7 @@ public final class PartitionFollower implements Role {
     if (answer.divergingEpoch().epoch() >= 0) {
       return cut(answer.divergingEpoch());
     }
+    noteArrivals(answer, batches);
     if (seeding.maySkip() && endsBelow(batches, leadersHighWatermark)) {
       seeding.skipUploaded();
       return Stages.done();
@@ -221,6 +223,15 @@ public final class PartitionFollower implements Role {
     catchUp.onResponse(batches.remaining(), log().logEndOffset(), leadersHighWatermark);
     new BackgroundCopy(log()).rebuild(isRebuilding(), !isGaining() || isBelowMinimum());
     return copied.thenCompose(_ -> follow(answer));
+  }
+
+  /** Batches above the high watermark are new, so this replica's own clock dates them too. */
+  private void noteArrivals(PartitionData answer, ByteBuffer batches) {
+    LogArrivals arrivals = new LogArrivals(log());
+    arrivals.adopt(ArrivalMarks.in(answer));
+    if (batches.hasRemaining() && log().logEndOffset() >= leadersHighWatermark) {
+      arrivals.note(RecordBatch.at(batches, batches.position()).maxTimestamp());
+    }
   }
 
   /** Whether the partition refuses {@code acks=all} until more replicas are in sync. */

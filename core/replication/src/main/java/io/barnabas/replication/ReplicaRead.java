@@ -1,7 +1,9 @@
 package io.barnabas.replication;
 
+import io.barnabas.log.LateArrivals;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
 import io.barnabas.log.read.ReadResult;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *     then
  * @param nearerReplica the broker that the reader had better read from, {@link #NONE} if this one
  *     will do; there is no data then (KIP-392)
+ * @param lateArrivals for a follower that is out of sync
  */
 public record ReplicaRead(
     ReadResult data,
@@ -18,12 +21,19 @@ public record ReplicaRead(
     long lastStableOffset,
     long logStartOffset,
     @Nullable EpochEnd diverging,
-    int nearerReplica) {
+    int nearerReplica,
+    List<LateArrivals.Mark> lateArrivals) {
   public static final int NONE = -1;
 
   /** The same with a log start offset by which no follower deletes anything. */
   ReplicaRead withoutLogStart() {
-    return new ReplicaRead(data, highWatermark, lastStableOffset, 0, diverging, nearerReplica);
+    return new ReplicaRead(
+        data, highWatermark, lastStableOffset, 0, diverging, nearerReplica, lateArrivals);
+  }
+
+  ReplicaRead with(List<LateArrivals.Mark> marks) {
+    return new ReplicaRead(
+        data, highWatermark, lastStableOffset, logStartOffset, diverging, nearerReplica, marks);
   }
 
   /** Whether it tells the reader something that does not get better by waiting. */

@@ -3,6 +3,7 @@ package io.barnabas.simulated;
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.DiskScheduler;
 import io.barnabas.environment.StateMemory;
+import io.barnabas.environment.SteadyClock;
 import io.barnabas.environment.Transport;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ public final class SimulatedProcess {
   private final int id;
   private final SimulatedVolume volume;
   private final SimulatedClock clock;
+  private final Clock steadyClock;
   private final List<SimulatedShard> shards = new ArrayList<>();
   private final SimulatedTransport transport;
   private final StateMemory stateMemory;
@@ -29,6 +31,7 @@ public final class SimulatedProcess {
     this.id = id;
     this.volume = volume;
     clock = new SimulatedClock(this::nowNs);
+    steadyClock = new SteadyClock(clock);
     stateMemory = new StateMemory(world.budget());
     for (int index = 0; index < shardCount; index++) {
       shards.add(new SimulatedShard(this, index));
@@ -53,7 +56,7 @@ public final class SimulatedProcess {
   }
 
   public Clock clock() {
-    return clock;
+    return steadyClock;
   }
 
   /** Moves the wall clock, forward or back, as an administrator or a time server may. */

@@ -113,9 +113,7 @@ public final class ContainerCommand implements Callable<Integer> {
       }
       settings.warnings().forEach(it -> console.err().println("Warning: " + it));
       console.out().println("Data is kept in " + String.join(", ", config.storage().logDirs()));
-      int status = format(target, config, settings.scramUsers());
-      ContainerSecurity.markDataIfSecured(values);
-      return status;
+      return format(target, config, settings.scramUsers());
     } catch (UserTextException | InvalidConfigException e) {
       throw new ClientException(String.valueOf(e.getMessage()), e);
     } catch (IOException e) {

@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.barnabas.client.ClientException;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.HostDefaults;
+import io.barnabas.config.LastRun;
 import io.barnabas.config.Listener;
 import io.barnabas.config.OpenListeners;
 import io.barnabas.config.SecurityFiles;
+import io.barnabas.environment.Volume;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.text.UserText;
 import io.barnabas.network.tls.issue.Identity;
@@ -15,7 +17,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -123,21 +124,6 @@ public final class ContainerSecurity {
   }
 
   /**
-   * Marks the data of a broker that {@code barnabas secure} protects. That includes a mounted
-   * settings file which the command has changed.
-   */
-  public static void markDataIfSecured(Map<String, String> settings) {
-    if (isSecured(settings)) {
-      BrokerConfig config = parse(settings);
-      if (OpenListeners.whyNotSecured(config).isEmpty()) {
-        // At a first start, the broker has not created its log directories yet.
-        boolean isNew = logDirs(config).stream().noneMatch(Files::isDirectory);
-        markData(isNew ? logDirs(config) : existingLogDirs(config));
-      }
-    }
-  }
-
-  /**
    * Refuses an unencrypted listener that variables or arguments put into a secured file. Such
    * variables are often left over in a Compose file.
    */
@@ -166,19 +152,17 @@ public final class ContainerSecurity {
     return settings.getOrDefault("ssl.truststore.location", "").endsWith("/security/ca.pem");
   }
 
-  /** Makes a broker on this data refuse to start with an open listener. */
+  /**
+   * Makes a broker on this data refuse to start without security, even before it has run with it.
+   * One record is enough, so a failed disk beside a healthy one is no error.
+   */
   static void markExistingData(BrokerConfig config) {
-    markData(existingLogDirs(config));
-  }
-
-  /** One mark is enough, so a failed disk beside a healthy one does not prevent the start. */
-  private static void markData(List<Path> logDirs) {
+    List<Path> logDirs = logDirs(config).stream().filter(Files::isDirectory).toList();
+    Volume volume = new NioVolume();
     int failures = 0;
     for (Path logDir : logDirs) {
       try {
-        if (!Files.exists(Files.createDirectories(logDir).resolve(SecurityFiles.MARK))) {
-          new NioVolume().replace(logDir.resolve(SecurityFiles.MARK), ByteBuffer.allocate(0));
-        }
+        LastRun.read(volume, logDir).secured().write(volume, logDir);
       } catch (IOException e) {
         if (++failures == logDirs.size()) {
           throw new ClientException("can't write to " + logDir + ": " + e, e);
@@ -218,10 +202,6 @@ public final class ContainerSecurity {
 
   private static List<Path> logDirs(BrokerConfig config) {
     return config.storage().logDirs().stream().map(Path::of).toList();
-  }
-
-  private static List<Path> existingLogDirs(BrokerConfig config) {
-    return logDirs(config).stream().filter(Files::isDirectory).toList();
   }
 
   static BrokerConfig parse(Map<String, String> settings) {

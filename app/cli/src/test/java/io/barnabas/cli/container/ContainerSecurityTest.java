@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.ToolRun;
 import io.barnabas.cli.secure.SecureCommand;
+import io.barnabas.config.LastRun;
+import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.text.UserProperties;
 import io.barnabas.security.tls.PemText;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,7 +63,7 @@ class ContainerSecurityTest {
   @Test
   void anEmptyVolumeChangesNothing() throws IOException {
     assertThat(settings()).containsEntry("advertised.listeners", "PLAINTEXT://localhost:9092");
-    assertThat(root.resolve("data/secured")).doesNotExist();
+    assertThat(protections(root.resolve("data"))).isEmpty();
   }
 
   @Test
@@ -83,7 +86,6 @@ class ContainerSecurityTest {
                 .getSubjectAlternativeNames())
         .<Object>map(name -> name.get(1))
         .contains("alias.example.org", "moved.example.org", "localhost");
-    assertThat(root.resolve("data/secured")).exists();
   }
 
   private Path settingsFile(String folder) throws IOException {
@@ -105,7 +107,6 @@ class ContainerSecurityTest {
     assertThat(settings())
         .containsEntry("listeners", "SASL_SSL://:9092")
         .containsEntry("advertised.listeners", "SASL_SSL://localhost:9092");
-    assertThat(root.resolve("data/secured")).exists();
   }
 
   @ParameterizedTest
@@ -198,7 +199,7 @@ class ContainerSecurityTest {
 
     assertThat(secure("--config=" + file, "localhost").err()).isEmpty();
 
-    assertThat(data.resolve("secured")).exists();
+    assertThat(protections(data)).containsOnly(LastRun.Protection.values());
   }
 
   @Test
@@ -208,7 +209,7 @@ class ContainerSecurityTest {
 
     assertThat(secure().err()).isEmpty();
 
-    assertThat(data.resolve("secured")).exists();
+    assertThat(protections(data)).containsOnly(LastRun.Protection.values());
   }
 
   @Test
@@ -257,5 +258,9 @@ class ContainerSecurityTest {
     assertThat(run.exitCode()).isOne();
     assertThat(run.err()).contains(reason);
     assertThat(root.resolve(FOLDER)).isEmptyDirectory();
+  }
+
+  private static Set<LastRun.Protection> protections(Path data) throws IOException {
+    return LastRun.read(new NioVolume(), data).protections();
   }
 }

@@ -2,7 +2,9 @@ package io.barnabas.cli.secure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.config.LastRun;
 import io.barnabas.config.SecurityFiles;
+import io.barnabas.environment.real.NioVolume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +34,8 @@ class ReleasedSecurityVolumeTest {
     assertThat(volume.toFile().list())
         .contains("ca.pem", "ca-key.pem", "client.properties", "kcat.conf");
     assertThat(volume.resolve("secured")).content().isEqualTo("a.example\nb.example");
-    assertThat(data.resolve("secured")).isEmptyFile();
+    assertThat(LastRun.read(new NioVolume(), data).protections())
+        .containsOnly(LastRun.Protection.values());
 
     Files.writeString(volume.resolve("kcat.conf"), "sasl.username=admin\nsasl.password=kept\n");
     assertThat(security.applyTo(settings).values()).anyMatch(it -> it.contains("\"kept\""));

@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.config.MinInSync;
 import io.barnabas.config.TieringConfig;
 import io.barnabas.config.TopicConfig;
 import io.barnabas.log.LogConfig;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Translates a topic's configs into the settings of its partitions. */
 public record TopicTerms(
-    int minInsyncReplicas,
+    MinInSync minInSync,
     LogConfig logConfig,
     List<String> limitedSenders,
     List<String> limitedGetters,
@@ -30,7 +31,7 @@ public record TopicTerms(
     TieringConfig tiering) {
   public static TopicTerms of(TopicConfig config, long producerIdExpirationMs) {
     return new TopicTerms(
-        config.minInsyncReplicas(),
+        config.minInSync(),
         logConfig(config, producerIdExpirationMs),
         config.limitedSenders(),
         config.limitedGetters(),
@@ -43,7 +44,7 @@ public record TopicTerms(
     LogConfig it = logConfig;
     Retention none = new Retention(-1, -1, it.retention().compact());
     return new TopicTerms(
-        minInsyncReplicas,
+        minInSync,
         new LogConfig(
             it.segments(),
             it.messages(),
@@ -72,11 +73,20 @@ public record TopicTerms(
     String replica = number + ":" + broker;
     return new ReplicaTerms(
         assignment,
-        minInsyncReplicas,
+        minInSyncOf(partition.replicaSet()),
         logConfig,
         names(limitedSenders, replica),
         names(limitedGetters, replica),
         partition.replicaSet().adding().contains(broker));
+  }
+
+  /**
+   * Replicas that are being added do not count. Kafka's controller counts them, and may then keep
+   * one eligible, which no commit may leave behind.
+   */
+  private int minInSyncOf(ReplicaSet set) {
+    return minInSync.of(
+        set.eligibleLeaders().isEmpty() ? set.replicationFactor() : set.replicas().size());
   }
 
   private Eligibility eligibility(PartitionImage partition, @Nullable PartitionImage before) {

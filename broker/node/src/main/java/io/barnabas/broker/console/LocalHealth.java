@@ -21,6 +21,7 @@ import io.barnabas.zookeeper.ZooKeeperStore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -85,6 +86,7 @@ record LocalHealth(
   }
 
   private int minIsr(ClusterImage image, String topic) {
-    return EffectiveConfig.ofTopic(config, image, topic).minInsyncReplicas();
+    int factor = Objects.requireNonNull(image.topics().find(topic)).replicationFactor();
+    return EffectiveConfig.ofTopic(config, image, topic).minInSync().of(factor);
   }
 }

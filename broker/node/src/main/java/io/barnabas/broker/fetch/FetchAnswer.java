@@ -16,6 +16,7 @@ import io.barnabas.protocol.message.FetchResponse.EpochEndOffset;
 import io.barnabas.protocol.message.FetchResponse.FetchableTopicResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.record.InvalidBatchException;
+import io.barnabas.replication.ArrivalMarks;
 import io.barnabas.replication.FetchKey;
 import io.barnabas.replication.Reader;
 import io.barnabas.replication.ReplicaRead;
@@ -187,7 +188,7 @@ final class FetchAnswer {
       answer.divergingEpoch(
           new EpochEndOffset().epoch(diverging.epoch()).endOffset(diverging.endOffset()));
     }
-    return answer;
+    return format.hasTaggedFields() ? ArrivalMarks.addTo(answer, read.lateArrivals()) : answer;
   }
 
   private static List<AbortedTransaction> aborted(ReadResult data, Outbound sent) {

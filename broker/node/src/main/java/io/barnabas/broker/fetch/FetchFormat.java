@@ -20,6 +20,7 @@ final class FetchFormat {
   private static final short FIRST_VERSION_OF_V2 = 4;
   private static final short FIRST_VERSION_OF_STORAGE_ERROR = 6;
   private static final short FIRST_VERSION_OF_RACKS = 11;
+  private static final short FIRST_FLEXIBLE_VERSION = 12;
 
   /** What the records of one batch may come to when they are unpacked for an old client. */
   static final int MAX_EXPANDED_BYTES = 128 << 20;
@@ -40,6 +41,10 @@ final class FetchFormat {
         version >= FIRST_VERSION_OF_V2
             ? RecordBatch.MAGIC_V2
             : (byte) (version >= FIRST_VERSION_OF_V1 ? 1 : 0);
+  }
+
+  boolean hasTaggedFields() {
+    return version >= FIRST_FLEXIBLE_VERSION;
   }
 
   /** Whether batches are sent as they are. */

@@ -19,10 +19,11 @@ final class GroupSettings {
    *
    * @throws InvalidConfigException where they name an assignor that there is not
    */
-  static GroupConfig of(CoordinatorConfig broker, ConsumerSettings consumer) {
+  static GroupConfig of(
+      CoordinatorConfig broker, ConsumerSettings consumer, OffsetConfig.Reprieve reprieve) {
     var assignors = broker.consumerGroupAssignors().stream().map(GroupSettings::assignor).toList();
     return new GroupConfig(
-        classic(broker), offsets(broker), new ConsumerProtocol(consumer, assignors));
+        classic(broker), offsets(broker, reprieve), new ConsumerProtocol(consumer, assignors));
   }
 
   private static ClassicConfig classic(CoordinatorConfig broker) {
@@ -33,11 +34,12 @@ final class GroupSettings {
         broker.groupMaxSize());
   }
 
-  private static OffsetConfig offsets(CoordinatorConfig broker) {
+  private static OffsetConfig offsets(CoordinatorConfig broker, OffsetConfig.Reprieve reprieve) {
     return new OffsetConfig(
         broker.offsetMetadataMaxBytes(),
         broker.offsetsRetentionMs(),
-        broker.offsetsRetentionCheckIntervalMs());
+        broker.offsetsRetentionCheckIntervalMs(),
+        reprieve);
   }
 
   /** Kafka takes the names of its classes too. */

@@ -13,6 +13,7 @@ import io.barnabas.coordinator.group.GroupRecordTypes;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.assembly.GroupConfig;
 import io.barnabas.coordinator.group.assembly.GroupCoordinator;
+import io.barnabas.coordinator.group.offset.OffsetConfig;
 import io.barnabas.coordinator.runtime.CoordinatorRuntime;
 import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
@@ -41,17 +42,18 @@ public final class HostedGroups {
   private final ClusterConfig cluster;
   private final CoordinatorTopic topic;
   private final StateBudget budget;
+  private final LogStarts logStarts;
 
   private HostedGroups(
       BrokerConfig config,
       ClusterMember member,
       GroupCounters counters,
-      Function<Shard, ShareStateAdmin> shareStates) {
+      Function<Shard, ShareStateAdmin> shareStates,
+      EndOffsets leaders) {
     this.config = config.coordinator();
     this.shareStates = shareStates;
     this.consumer = new ConsumerSettings(config, member.image());
     consumer.onBrokerConfigs(member.image().get());
-    this.settings = GroupSettings.of(this.config, consumer);
     this.topics = () -> new ImageTopics(member.image().get());
     this.counters = counters;
     this.protocols = new GroupProtocols(this.config, consumer);
@@ -63,6 +65,12 @@ public final class HostedGroups {
             member.home().budget().of(ResourceBudget.Share.GROUPS),
             led -> topic.failoverFactor(member.image().get(), config.nodeId(), led));
     this.cluster = config.cluster();
+    this.logStarts = new LogStarts(member.home(), leaders, budget);
+    this.settings =
+        GroupSettings.of(
+            this.config,
+            consumer,
+            config.sets("offsets.retention.minutes") ? OffsetConfig.Reprieve.NONE : logStarts);
   }
 
   /**
@@ -75,8 +83,9 @@ public final class HostedGroups {
       List<? extends Shard> shards,
       ClusterMember member,
       GroupCounters counters,
-      Function<Shard, ShareStateAdmin> shareStates) {
-    HostedGroups groups = new HostedGroups(config, member, counters, shareStates);
+      Function<Shard, ShareStateAdmin> shareStates,
+      EndOffsets leaders) {
+    HostedGroups groups = new HostedGroups(config, member, counters, shareStates, leaders);
     CoordinatorTopic topic = groups.topic;
     HostedCoordinators<GroupCoordinator> hosted =
         new HostedCoordinators<>(
@@ -90,6 +99,7 @@ public final class HostedGroups {
                             shard, topic.name(), leader -> groups.runtime(shard, leader)))
                 .toList());
     member.controller().addListener((_, after, delta) -> groups.onImage(hosted, after, delta));
+    groups.budget.onPressure(() -> hosted.tellAll(GroupCoordinator::expireOffsetsSoon));
     return hosted;
   }
 
@@ -120,6 +130,7 @@ public final class HostedGroups {
       consumer.onBrokerConfigs(after);
     }
     for (TopicImage topic : delta.topics().deleted()) {
+      logStarts.onTopicDeleted(topic.id());
       hosted.tellAll(coordinator -> coordinator.onTopicDeleted(topic.name(), topic.id()));
     }
   }

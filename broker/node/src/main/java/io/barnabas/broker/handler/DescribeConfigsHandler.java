@@ -11,10 +11,12 @@ import io.barnabas.config.ClientMetricsRules;
 import io.barnabas.config.ConfigDescription;
 import io.barnabas.config.ConfigEntry;
 import io.barnabas.metadata.controller.TopicNameRules;
+import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.EffectiveConfig;
+import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeConfigsRequest;
@@ -47,9 +49,11 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
     }
     ConfigDescription description =
         new ConfigDescription(
-            EffectiveConfig.of(config, current),
-            current.configs(ConfigResource.ofBroker(config.nodeId())),
-            ClusterState.withConfigs(current, ConfigResource.ALL_BROKERS));
+                EffectiveConfig.of(config, current),
+                current.configs(ConfigResource.ofBroker(config.nodeId())),
+                ClusterState.withConfigs(current, ConfigResource.ALL_BROKERS))
+            .withReplicationFactor(
+                config.defaultReplicationFactor(Drains.of(current).usableBrokers(current)));
     DescribedConfigs form = new DescribedConfigs(call);
     List<DescribeConfigsResult> results =
         call.request().resources().stream()
@@ -126,11 +130,14 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
       throw new RefusedException(
           ErrorCode.INVALID_TOPIC_EXCEPTION, "Topic name is invalid: '" + name + "'");
     }
-    if (current.topics().find(name) == null) {
+    TopicImage topic = current.topics().find(name);
+    if (topic == null) {
       throw new RefusedException(
           ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "The topic '" + name + "' does not exist.");
     }
-    return description.ofTopic(current.configs(ConfigResource.ofTopic(name)));
+    return description
+        .withReplicationFactor(topic.replicationFactor())
+        .ofTopic(current.configs(ConfigResource.ofTopic(name)));
   }
 
   private static List<ConfigEntry> groupEntries(

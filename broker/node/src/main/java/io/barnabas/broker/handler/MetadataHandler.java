@@ -157,7 +157,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
               .replicationFactor(
                   (short)
                       (config.sets("default.replication.factor")
-                          ? config.defaultReplicationFactor()
+                          ? config.defaultReplicationFactor(1)
                           : DEFAULT));
     };
   }

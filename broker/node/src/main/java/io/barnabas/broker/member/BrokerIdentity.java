@@ -17,15 +17,20 @@ import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.session.BrokerSessions;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import io.barnabas.protocol.message.BrokerRegistrationRequest.Feature;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import io.barnabas.protocol.primitive.Uuid;
+import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -71,6 +76,10 @@ final class BrokerIdentity {
   CompletionStage<Long> register(Shard home, List<Listener> advertised, Uuid incarnation) {
     BrokerRegistration lastRun = logDirs.losses().assessedRun();
     long previousEpoch = rememberedEpoch(lastRun);
+    if (lastRun != null
+        && !BrokerSessions.hasSameEndpoints(lastRun, describe(advertised, incarnation))) {
+      requireNoOutdatedCopy();
+    }
     // Without peers or a bucket, an outdated directory has no source for its lost records.
     CompletionStage<?> begun =
         config.cluster().isAlone() && config.objectStore().isEmpty()
@@ -86,7 +95,53 @@ final class BrokerIdentity {
   private CompletionStage<Long> register(Shard home, BrokerRegistrationRequest request) {
     return Patience.of(config, home)
         .untilAnswered(
-            () -> controller.submit(new Command.RegisterBroker(request)).thenApply(this::epochOf));
+            () ->
+                controller
+                    .submit(new Command.RegisterBroker(request))
+                    .thenCompose(
+                        answer ->
+                            answer.errorCode() == ErrorCode.INVALID_REGISTRATION.code()
+                                    && hasDisksOfOther(request)
+                                // No registration precedes epoch -1, so later starts find the
+                                // directories outdated.
+                                ? logDirs
+                                    .losses()
+                                    .beginRun(-1, request.incarnationId())
+                                    .thenApply(_ -> refuseAsClone())
+                                : CompletableFuture.completedStage(epochOf(answer))));
+  }
+
+  private boolean hasDisksOfOther(BrokerRegistrationRequest request) {
+    BrokerRegistration other = controller.image().brokers().get(config.nodeId());
+    return other != null
+        && !other.isFenced()
+        && !Collections.disjoint(other.logDirs(), request.logDirs());
+  }
+
+  private long refuseAsClone() {
+    throw new RefusedException(
+        ErrorCode.INVALID_REGISTRATION,
+        "Another broker with the id %d is alive, and this one has a copy of its disk. To add a broker, empty the log directories and give it another node.id"
+            .formatted(config.nodeId()));
+  }
+
+  /** At another address, an outdated directory is a clone: the original may still have more. */
+  private void requireNoOutdatedCopy() {
+    List<Path> files = logDirs.losses().outdated();
+    ClusterImage image = controller.image();
+    int id = config.nodeId();
+    if (!files.isEmpty()
+        && (image.brokers().size() > 1 || !config.cluster().isController())
+        && !config.cluster().isAlone()
+        && image.topics().all().stream()
+            .flatMap(it -> it.partitions().stream())
+            .anyMatch(it -> it.replicas().contains(id) && Set.of(id).containsAll(it.isr()))) {
+      throw new RefusedException(
+          ErrorCode.INVALID_REGISTRATION,
+          "This is an outdated copy of broker %d, which has run at another address since, and holds partitions that no other broker has in sync. Start the original instead. If that is lost for good, delete %s to go on without its newer records"
+              .formatted(
+                  id, files.stream().map(Path::toString).collect(Collectors.joining(" and "))));
+    }
   }
 
   /** Only a warning, because Kafka in KRaft mode accepts a shared address too. */
@@ -184,6 +239,9 @@ final class BrokerIdentity {
             List.of(OlderNodes.RELEASE, JOURNAL, ClusterState.FEATURE, FeatureRange.groupAcls()),
             optionalFeatures,
             diskFeatures,
+            config.topicDefaults().minInSync().of(BrokerConfig.FULL_REPLICATION_FACTOR) > 1
+                ? List.of(FeatureRange.defaultMinInSync())
+                : List.<FeatureRange>of(),
             logDirs.directories().stream().anyMatch(LogDirectory::ignoresCase)
                 ? List.of(FeatureRange.caseInsensitiveFiles())
                 : List.<FeatureRange>of(),

@@ -92,6 +92,11 @@ public final class ClusterMember {
     /** Completes when it is open. */
     CompletionStage<Void> open(ActiveController controller);
 
+    /** Fails if nodes of an existing cluster call here, before this one founds another. */
+    default CompletionStage<Void> requireNoCallers() {
+      return Stages.done();
+    }
+
     /** Fails a wait for other nodes once this node's start is abandoned. */
     default <T> CompletionStage<T> unlessAbandoned(CompletionStage<T> wait) {
       return wait;
@@ -211,8 +216,7 @@ public final class ClusterMember {
         config.cluster().zooKeeper().isPresent()
             ? MetaProperties.WITH_ZOOKEEPER
             : MetaProperties.WITH_LOG;
-    return door.awaitController(
-            ExistingCluster.idOf(config, home, network.toControllers(), door.address()))
+    return door.awaitController(ExistingCluster.idOf(config, home, network.toControllers(), door))
         .thenCompose(
             cluster ->
                 door.awaitRecovery(

@@ -47,11 +47,9 @@ final class ExistingCluster {
 
   /**
    * Completes with the cluster's id; with none where this node begins a cluster, or is one alone.
-   *
-   * @param own where others reach this node's controller, if it has one
    */
   static CompletionStage<Optional<String>> idOf(
-      BrokerConfig config, Shard home, Transport transport, InetSocketAddress own) {
+      BrokerConfig config, Shard home, Transport transport, ClusterMember.Door door) {
     if (config.cluster().zooKeeper().isPresent()) {
       Uuid proposed = Uuid.random(home.randomness()::nextUuid);
       return home.disk()
@@ -63,16 +61,20 @@ final class ExistingCluster {
     }
     List<InetSocketAddress> others =
         config.cluster().isController()
-            ? QuorumMember.othersThan(own, config.cluster().controllers())
+            ? QuorumMember.othersThan(door.address(), config.cluster().controllers())
             : config.cluster().controllers();
     return home.disk()
         .lane(0)
         .submit(volume -> idOnDisk(volume, config))
         .thenCompose(
-            known ->
-                known.isPresent() || others.isEmpty()
-                    ? CompletableFuture.completedStage(known)
-                    : new ExistingCluster(config, home, transport, others).id());
+            known -> {
+              if (known.isPresent()) {
+                return CompletableFuture.completedStage(known);
+              }
+              return others.isEmpty()
+                  ? door.requireNoCallers().thenApply(_ -> known)
+                  : new ExistingCluster(config, home, transport, others).id();
+            });
   }
 
   private static Optional<String> idOnDisk(Volume volume, BrokerConfig config) throws IOException {

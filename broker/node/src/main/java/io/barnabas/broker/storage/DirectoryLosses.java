@@ -20,6 +20,7 @@ import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.protocol.primitive.Uuid;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,6 +45,7 @@ public final class DirectoryLosses {
   private final LogDirs logDirs;
   private final Tasks tasks;
   private final Map<Path, DataLoss> losses = new TreeMap<>();
+  private final List<Path> outdated = new ArrayList<>();
   private @Nullable BrokerRegistration assessedRun;
   private Function<Path, CompletionStage<?>> incarnate = _ -> Stages.done();
 
@@ -98,7 +100,13 @@ public final class DirectoryLosses {
     return lane(path)
         .submit(volume -> file.check(volume, lastRun.epoch(), lastRun.incarnationId()))
         .exceptionally(recovery(failure -> DataLoss.possible(path + " can't be read: " + failure)))
-        .thenCompose(found -> mark(path, found.or(unfinished)));
+        .thenCompose(
+            found -> {
+              if (found.isLikely() || (found.isNone() && !unfinished.isNone())) {
+                outdated.add(file.file());
+              }
+              return mark(path, found.or(unfinished));
+            });
   }
 
   private CompletionStage<Void> mark(Path path, DataLoss found) {
@@ -140,6 +148,11 @@ public final class DirectoryLosses {
    */
   public @Nullable BrokerRegistration assessedRun() {
     return assessedRun;
+  }
+
+  /** The incarnation files of the directories that have missed a part of the broker's last run. */
+  public List<Path> outdated() {
+    return outdated;
   }
 
   public DataLoss of(Path directory) {

@@ -21,6 +21,11 @@ public record DiskReserve(long bytes) {
     return allowed(room) < NEARLY_FULL_BYTES;
   }
 
+  /** Whether producers have less than a twentieth of the disk left, and less than 1 GiB. */
+  boolean isNear(DiskSpace room) {
+    return allowed(room) < Math.min(MAX_DEFAULT_BYTES, room.totalBytes() / 20);
+  }
+
   /** Bytes that producers may still write. */
   public long allowed(DiskSpace room) {
     long kept = bytes >= 0 ? bytes : Math.min(MAX_DEFAULT_BYTES, room.totalBytes() / DEFAULT_SHARE);

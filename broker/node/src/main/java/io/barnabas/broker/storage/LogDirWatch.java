@@ -162,6 +162,9 @@ public final class LogDirWatch {
   }
 
   private void noteRoom(Path path, DiskSpace room) {
+    if (reserve.isNear(room)) {
+      home.clock().acceptLeap();
+    }
     if (reserve.isReachedBy(room) && full.add(path)) {
       log.warn(
           "Log directory {} is full: {} bytes are free, log.disk.reserve.bytes included. Produce requests are refused, and other in-sync replicas take over",

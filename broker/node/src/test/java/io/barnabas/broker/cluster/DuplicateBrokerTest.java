@@ -2,6 +2,7 @@ package io.barnabas.broker.cluster;
 
 import static io.barnabas.broker.simulated.SimulatedCluster.CONTROLLER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.broker.Broker;
 import io.barnabas.broker.simulated.SimulatedBroker;
@@ -96,7 +97,9 @@ class DuplicateBrokerTest {
     cluster.start(CONTROLLER);
     pass(15_000);
 
-    assertThat(second).isNotDone();
+    assertThat(second.state())
+        .isEqualTo(
+            hasSameDirectory && advertised == 2 ? Future.State.FAILED : Future.State.RUNNING);
     assertThat(warnings.with("is fenced")).isEmpty();
   }
 
@@ -110,7 +113,8 @@ class DuplicateBrokerTest {
     pass(12_000);
 
     assertThat(warnings.with("Broker 1 is fenced")).isEmpty();
-    assertThat(second).isNotDone();
+    assertThat(second.state())
+        .isEqualTo(hasSameDirectory ? Future.State.FAILED : Future.State.RUNNING);
   }
 
   @Test
@@ -136,6 +140,34 @@ class DuplicateBrokerTest {
     pass(12_000);
 
     assertThat(second).isNotDone();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCloneDoesNotTakeTheIdWhenTheOriginalStops(boolean startsBesideIt) throws IOException {
+    ReplicatedTopic topic =
+        new ReplicatedTopic(
+            Map.of(), Map.of("metadata.log.dir", SimulatedBroker.LOG_DIR.toString()));
+    topic.stop(2, 3);
+    topic.cluster.begin(5, Map.of("node.id", "5"));
+    topic.cluster.kill(5);
+    topic.restore(5, topic.backUp(1));
+    if (startsBesideIt) {
+      assertThatThrownBy(() -> topic.cluster.await(duplicate(topic, 1)))
+          .hasMessageContaining("a copy of its disk");
+      topic.cluster.kill(5);
+      topic.kill(1);
+      topic.pass(10);
+    } else {
+      topic.stop(1);
+    }
+
+    assertThatThrownBy(() -> topic.cluster.await(duplicate(topic, 1)))
+        .hasMessageContaining("outdated copy of broker 1");
+
+    topic.cluster.kill(5);
+    topic.disk(5).delete(SimulatedBroker.LOG_DIR.resolve("broker-incarnation"));
+    topic.cluster.await(duplicate(topic, 1));
   }
 
   @Test

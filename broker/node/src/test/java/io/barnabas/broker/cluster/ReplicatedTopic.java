@@ -19,6 +19,10 @@ import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.record.RecordBatches;
@@ -33,7 +37,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** One partition on three simulated brokers, of which broker 1 leads at first. */
 final class ReplicatedTopic {
@@ -67,6 +70,10 @@ final class ReplicatedTopic {
 
   /** Creates a topic with one partition on brokers 1 to 3. */
   void create(String name, Map<String, String> topicConfigs) {
+    Map<String, String> configs = new TreeMap<>(topicConfigs);
+    configs.putIfAbsent("retention.ms", "-1");
+    // Many tests write to a last replica.
+    configs.putIfAbsent("min.insync.replicas", settings.getOrDefault("min.insync.replicas", "1"));
     CreatableTopic topic =
         new CreatableTopic()
             .name(name)
@@ -74,9 +81,7 @@ final class ReplicatedTopic {
             .replicationFactor((short) -1)
             .assignments(List.of(new CreatableReplicaAssignment().brokerIds(List.of(1, 2, 3))))
             .configs(
-                Stream.concat(
-                        Stream.of(Map.entry("retention.ms", "-1")),
-                        topicConfigs.entrySet().stream())
+                configs.entrySet().stream()
                     .map(it -> new CreatableTopicConfig().name(it.getKey()).value(it.getValue()))
                     .toList());
     cluster.connect(1).ask(7, new CreateTopicsRequest().topics(List.of(topic)));
@@ -133,6 +138,20 @@ final class ReplicatedTopic {
 
   Broker broker(int node) {
     return brokers.get(node);
+  }
+
+  void setRetentionMs(long retentionMs) {
+    var config = new AlterableConfig().name("retention.ms").value("" + retentionMs);
+    var resource =
+        new AlterConfigsResource()
+            .resourceType((byte) 2)
+            .resourceName(name)
+            .configs(List.of(config));
+    IncrementalAlterConfigsResponse response =
+        cluster
+            .connect(4)
+            .ask(1, new IncrementalAlterConfigsRequest().resources(List.of(resource)));
+    assertThat(response.responses().getFirst().errorCode()).isZero();
   }
 
   void pass(int seconds) {

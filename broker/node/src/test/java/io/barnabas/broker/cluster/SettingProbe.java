@@ -90,10 +90,21 @@ record SettingProbe(SimulatedBroker broker, Clock clock) {
   }
 
   private long logStartAfter(long firstShiftMs, long secondShiftMs, long waitMs) {
-    produce(firstShiftMs, 700_000);
-    produce(secondShiftMs, 700_000);
+    produce(0, 700_000);
+    pause(secondShiftMs - firstShiftMs);
+    produce(0, 700_000);
+    pause(-secondShiftMs);
     broker.runForMs(waitMs);
     return produce(0, 10).logStartOffset();
+  }
+
+  private void pause(long durationMs) {
+    if (durationMs > 0) {
+      broker.stop();
+      broker.crash();
+      broker.runForMs(durationMs);
+      broker.start();
+    }
   }
 
   private ErrorCode gapAfter(long waitMs) {

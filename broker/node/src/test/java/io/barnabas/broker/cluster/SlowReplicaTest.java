@@ -18,9 +18,11 @@ import io.barnabas.protocol.message.ElectLeadersRequest;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
 import io.barnabas.protocol.message.ProduceRequest;
+import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.simulated.Delays;
 import io.barnabas.simulated.SimulatedWorld;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -424,7 +426,11 @@ class SlowReplicaTest {
       for (int i = 0; i < 24; i++) {
         if (cluster.image(3).topics().find("wide").partition(i).leader() == 1) {
           for (int k = 0; k < 3; k++, sent++) {
-            client.send(9, Topics.request(-1, "wide", Map.of(i, Topics.batch(100))));
+            ByteBuffer batch =
+                new RecordBatchBuilder()
+                    .add(cluster.process(1).clock().wallMs(), null, ByteBuffer.allocate(100))
+                    .build();
+            client.send(9, Topics.request(-1, "wide", Map.of(i, batch)));
           }
           pass(20);
         }

@@ -127,6 +127,10 @@ public final class SimulatedBroker {
     process.crash();
   }
 
+  public long wallMs() {
+    return process.clock().wallMs();
+  }
+
   /** Until the next start. */
   public void jumpClock(long byMs) {
     process.jumpWallClock(byMs);

@@ -169,8 +169,10 @@ class RecreatedTopicTest {
 
   @Test
   void whatIsRememberedOfAPartitionThatIsNotOpenIsKept() throws IOException {
-    twoRecords("orders");
+    topics().create("orders", 1);
+    topics().produce("orders", 0, Topics.batch(10));
     deleteRecords("orders", 1);
+    topics().produce("orders", 0, Topics.batch(10));
     broker.stop();
     broker
         .volume()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.environment.Volume;
+import io.barnabas.log.LateArrivals;
 import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.directory.KafkaBarrier;
 import io.barnabas.metadata.store.KafkaMetadataLog;
@@ -52,6 +53,7 @@ class KafkaTakeoverTest {
     orders = topics().create("orders", 2);
     topics().produce("orders", 1, Topics.batch(10));
     broker.stop();
+    volume.delete(DATA.resolve("orders-1").resolve(LateArrivals.FILE_NAME));
     elect(4);
     put(MARK, MARK_CONTENT);
   }
@@ -180,6 +182,7 @@ class KafkaTakeoverTest {
     broker.stop();
     elect(4);
     Path folder = DATA.resolve("orders-1");
+    volume.delete(folder.resolve(LateArrivals.FILE_NAME));
     ByteBuffer both = volume.readFully(new SegmentPaths(folder, 0).log());
     volume.replace(new SegmentPaths(folder, 1).log(), both.position(both.limit() / 2).slice());
     volume.replace(new SegmentPaths(folder, 0).log(), ByteBuffer.allocate(0));

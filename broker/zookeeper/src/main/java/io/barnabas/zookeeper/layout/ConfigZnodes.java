@@ -7,6 +7,7 @@ import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.DefaultReplication;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.TopicDelta;
 import io.barnabas.metadata.image.TopicsImage;
@@ -117,7 +118,7 @@ public final class ConfigZnodes {
   void writeTopics(ClusterImage before, ClusterImage after, ImageDelta delta, Edits edits) {
     for (ConfigResource resource : changedTopics(delta)) {
       if (after.topics().find(resource.name()) != null) {
-        String text = text(after.storedConfigs(resource));
+        String text = text(shownToTools(after.storedConfigs(resource)));
         // The znode of a topic that is replaced has just been deleted.
         if (before.topics().find(resource.name()) != null
             || !text.equals(mirror.text(pathOf(resource)))) {
@@ -125,6 +126,12 @@ public final class ConfigZnodes {
         }
       }
     }
+  }
+
+  static Map<String, String> shownToTools(Map<String, String> stored) {
+    Map<String, String> shown = new TreeMap<>(stored);
+    shown.remove(DefaultReplication.KEY);
+    return shown;
   }
 
   static String pathOf(ConfigResource resource) {

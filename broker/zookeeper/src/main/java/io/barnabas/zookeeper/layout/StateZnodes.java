@@ -53,7 +53,7 @@ public record StateZnodes(Mirror mirror, ConfigZnodes configs) {
             state.put(name, value);
           }
         });
-    if (!state.equals(shown)) {
+    if (!ConfigZnodes.shownToTools(state).equals(shown)) {
       log.warn(
           "Restoring the cluster's state in {}: a tool or a broken write has changed it",
           ConfigZnodes.pathOf(resource));

@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class StateBudget {
   private static final Logger log = LoggerFactory.getLogger(StateBudget.class);
   private static final long WARNING_INTERVAL_NS = 60_000_000_000L;
+  private static final long PRESSURE_INTERVAL_NS = 10_000_000_000L;
 
   /**
    * The priority of an allocation. New clients are rejected first, so that existing clients can
@@ -47,6 +48,8 @@ public final class StateBudget {
   /** The bytes in use after the last load, or after the last request admitted within the limit. */
   private volatile long admittedBytes;
 
+  private volatile Runnable onPressure = () -> {};
+  private volatile long nextPressureNs = Long.MIN_VALUE;
   private volatile long nextWarningNs = Long.MIN_VALUE;
 
   /**
@@ -105,6 +108,16 @@ public final class StateBudget {
     } while (led != ledPartitions.get());
   }
 
+  /** Whether state that is merely nice to have should make room. */
+  public boolean isNearlyFull() {
+    return usedBytes() > account.limitBytes() / 10 * 9;
+  }
+
+  /** Has the listener called, every few seconds, while requests find the budget nearly full. */
+  public void onPressure(Runnable listener) {
+    onPressure = listener;
+  }
+
   boolean isOverLimit() {
     return usedBytes() > account.limitBytes();
   }
@@ -130,6 +143,10 @@ public final class StateBudget {
     }
     if (demand == Demand.NEW) {
       addLed(0); // Refresh the failover factor, which a reassignment changes without an election.
+    }
+    if (isNearlyFull() && clock.monotonicNs() >= nextPressureNs) {
+      nextPressureNs = clock.monotonicNs() + PRESSURE_INTERVAL_NS;
+      onPressure.run();
     }
     long limitBytes = account.limitBytes();
     long wantedBytes = usedBytes() + bytes;

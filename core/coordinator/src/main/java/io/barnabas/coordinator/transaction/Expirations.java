@@ -117,7 +117,8 @@ record Expirations(
     return switch (registration.state()) {
       case Ongoing _, Ending _ -> false;
       case Idle _, Ended _ ->
-          context.clock().wallMs() - registration.updatedMs() >= config.idExpirationMs();
+          context.clock().nowForAge(config.idExpirationMs()) - registration.updatedMs()
+              >= config.idExpirationMs();
     };
   }
 }

@@ -1,9 +1,5 @@
 package io.barnabas.environment.real;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.SYNC;
 
 import io.barnabas.environment.Volume.Mount;
 import java.io.IOException;
@@ -19,34 +15,20 @@ import java.util.stream.Stream;
 /**
  * Distinguishes the mount point of an unmounted disk from an empty folder.
  *
- * <p>Every disk in {@code /etc/fstab} is expected, except a scratch disk that the machine lacks: VM
- * images list it on all machines. A detached data volume can have the very same entry, so a broker
- * that uses such a disk leaves a note on another.
+ * <p>A disk is expected if it has held the folder before, or if {@code /etc/fstab} lists it. The
+ * exception is a listed scratch disk that the machine lacks: VM images list it on all machines.
  *
  * @param wanted the configured mounts, in the format of {@code /etc/fstab}
  * @param mounted the current mounts, in the format of {@code /proc/self/mounts}
  * @param devices the folder {@code /dev}
- * @param notes files that list the folders that have been used on a scratch disk
  */
-public record MountTable(Path wanted, Path mounted, Path devices, List<Path> notes) {
-  /** The user's home outlasts an upgrade, but not every service user has a home. */
+public record MountTable(Path wanted, Path mounted, Path devices, UsedFolders used) {
   public static final MountTable OF_MACHINE =
       new MountTable(
           Path.of("/etc/fstab"),
           Path.of("/proc/self/mounts"),
           Path.of("/dev"),
-          Stream.of("user.home", "barnabas.home")
-              .flatMap(name -> Stream.ofNullable(System.getProperty(name)))
-              .flatMap(MountTable::noteIn)
-              .toList());
-
-  private static Stream<Path> noteIn(String folder) {
-    try {
-      return Stream.of(Path.of(folder, ".barnabas-disks")).filter(Path::isAbsolute);
-    } catch (InvalidPathException notInThisLocale) {
-      return Stream.empty();
-    }
-  }
+          UsedFolders.OF_USER);
 
   /** Finds the mount that holds a path, or should hold it. */
   Optional<Mount> above(Path path) {
@@ -80,60 +62,54 @@ public record MountTable(Path wanted, Path mounted, Path devices, List<Path> not
   }
 
   /**
-   * Notes that a folder is in use, if it is on a scratch disk. That disk is expected from then on.
+   * Notes that a folder is in use. Its disk is expected from then on.
    *
-   * @return a warning if no note could be written
+   * @return a warning if the folder is on a scratch disk, and no note could be written
    */
-  public Optional<String> noteUse(Path folder) {
+  public Optional<String> noteUse(Path folder, String address) {
     try {
       Path real = real(folder);
-      Path point = holder(MountEntry.read(mounted), real).map(MountEntry::point).orElse(null);
-      if (point == null
-          || wantedAbove(folder).stream()
-              .noneMatch(it -> it.isForScratchDisk() && it.point().equals(point))) {
-        return Optional.empty();
-      }
-      boolean isNoted = false;
-      for (Path note : notes) {
-        isNoted |= !real(note).startsWith(point) && add(note, real);
-      }
-      return isNoted
-          ? Optional.empty()
-          : Optional.of(
+      List<MountEntry> mounts = Files.exists(mounted) ? MountEntry.read(mounted) : List.of();
+      String disk = ownDisk(mounts, real).map(Path::toString).orElse("");
+      boolean isAtRisk =
+          !used.note(new UsedFolders.Use(real.toString(), disk, address))
+              && wantedAbove(folder).stream()
+                  .anyMatch(it -> it.isForScratchDisk() && it.point().toString().equals(disk));
+      return isAtRisk
+          ? Optional.of(
               "If the disk at %s is ever absent, this broker will take %s for a new folder, because it can write none of %s"
-                  .formatted(point, folder, notes));
+                  .formatted(disk, folder, used.files()))
+          : Optional.empty();
     } catch (IOException | InvalidPathException e) {
       return Optional.empty();
     }
   }
 
-  private static boolean add(Path note, Path real) {
-    try {
-      if (!lists(note, real)) {
-        Files.write(note, List.of(real.toString()), CREATE, APPEND, SYNC);
-      }
-      return true;
-    } catch (IOException e) {
-      return false;
+  /** Skips mounts of the same device as their parent, such as those of a service's sandbox. */
+  private static Optional<Path> ownDisk(List<MountEntry> mounts, Path real) {
+    MountEntry own = holder(mounts, real).orElse(null);
+    Path parent = own == null ? null : own.point().getParent();
+    if (own == null || parent == null) {
+      return Optional.empty();
     }
+    return holder(mounts, parent).filter(it -> it.device().equals(own.device())).isPresent()
+        ? ownDisk(mounts, parent)
+        : Optional.of(own.point());
   }
 
-  private static boolean lists(Path note, Path real) throws IOException {
-    return Files.isReadable(note)
-        && new String(Files.readAllBytes(note), UTF_8).lines().anyMatch(real.toString()::equals);
+  private List<String> formerDisks(Path path) throws IOException {
+    String folder = real(path).toString();
+    return used.all().stream()
+        .filter(it -> it.folder().equals(folder))
+        .map(UsedFolders.Use::disk)
+        .toList();
   }
 
   private boolean isLeftOver(MountEntry entry, Path path) throws IOException {
-    if (!entry.isForScratchDisk()
-        || entry.deviceFile().map(devices::resolve).filter(Files::notExists).isEmpty()) {
-      return false;
-    }
-    for (Path note : notes) {
-      if (lists(note, real(path))) {
-        return false;
-      }
-    }
-    return true;
+    return entry.isForScratchDisk()
+        && entry.deviceFile().map(devices::resolve).filter(Files::notExists).isPresent()
+        && !used.all().contains(new UsedFolders.Use(real(path).toString(), "", ""))
+        && !formerDisks(path).contains(entry.point().toString());
   }
 
   /**
@@ -156,12 +132,13 @@ public record MountTable(Path wanted, Path mounted, Path devices, List<Path> not
 
   private List<MountEntry> wantedAbove(Path path) throws IOException {
     Path real = real(path);
-    return (Files.isReadable(wanted) ? MountEntry.read(wanted) : List.<MountEntry>of())
-        .stream()
-            .filter(it -> it.point().getParent() != null)
-            .filter(
-                it -> path.toAbsolutePath().startsWith(it.point()) || real.startsWith(it.point()))
-            .toList();
+    List<MountEntry> listed = Files.isReadable(wanted) ? MountEntry.read(wanted) : List.of();
+    return Stream.concat(
+            listed.stream(),
+            formerDisks(path).stream().map(it -> new MountEntry("", Path.of(it), List.of())))
+        .filter(it -> it.point().getParent() != null)
+        .filter(it -> path.toAbsolutePath().startsWith(it.point()) || real.startsWith(it.point()))
+        .toList();
   }
 
   /** Finds the innermost mount above a path. The last mount at a mount point hides earlier ones. */

@@ -29,7 +29,7 @@ class MountTableTest {
         Files.writeString(root.resolve("fstab"), wanted),
         Files.writeString(root.resolve("mounts"), mounted + "/dev/a / ext4\n"),
         root.resolve("dev"),
-        List.of(notes));
+        new UsedFolders(List.of(notes)));
   }
 
   private Optional<Mount> above(String wanted, String mounted, String folder) throws IOException {
@@ -72,15 +72,15 @@ class MountTableTest {
   void aScratchDiskThatTheMachineLacksIsExpectedOnlyOnceItWasUsed(String line) throws IOException {
     Path note = root.resolve("note");
     MountTable absent = table(line, "", note);
-    assertThat(absent.noteUse(ON_SCRATCH)).isEmpty();
+    assertThat(absent.noteUse(ON_SCRATCH, ":9092")).isEmpty();
     assertThat(absent.above(ON_SCRATCH)).contains(new Mount(Path.of("/"), true));
     assertThat(absent.warning(ON_SCRATCH).orElseThrow()).contains("no such disk", "/mnt/kafka");
 
     MountTable present = table(line, "/dev/b /mnt ext4\n", root.resolve("no/note"), note);
     assertThat(present.warning(ON_SCRATCH)).isEmpty();
-    assertThat(present.noteUse(ON_SCRATCH)).isEmpty();
-    assertThat(present.noteUse(ON_SCRATCH)).isEmpty();
-    assertThat(note).hasContent("/mnt/kafka");
+    assertThat(present.noteUse(ON_SCRATCH, ":9092")).isEmpty();
+    assertThat(present.noteUse(ON_SCRATCH, ":9092")).isEmpty();
+    assertThat(note).hasContent("/mnt/kafka\t/mnt\t:9092");
 
     MountTable detached = table(line, "", note);
     assertThat(detached.above(ON_SCRATCH)).contains(AWAITED);
@@ -109,14 +109,25 @@ class MountTableTest {
   }
 
   @Test
-  void aNoteIsOnlyForAScratchDiskAndNeverOnIt() throws IOException {
+  void aDiskThatNoTableListsIsExpectedUntilTheFolderIsUsedWithoutIt() throws IOException {
     Path note = root.resolve("note");
+    String sandbox = "/dev/b /mnt/kafka ext4\n";
+    assertThat(table("", "/dev/b /mnt ext4\n" + sandbox, note).noteUse(ON_SCRATCH, ":1")).isEmpty();
+
+    assertThat(table("", "", note).above(ON_SCRATCH)).contains(AWAITED);
+    assertThat(table("", "/dev/c /mnt xfs\n", note).above(ON_SCRATCH))
+        .contains(new Mount(Path.of("/mnt"), true));
+
+    assertThat(table("", "/dev/a /mnt/kafka ext4\n", note).noteUse(ON_SCRATCH, ":1")).isEmpty();
+    assertThat(table("", "", note).above(ON_SCRATCH)).contains(new Mount(Path.of("/"), true));
+  }
+
+  @Test
+  void aScratchDiskThatCannotBeNotedElsewhereIsWarnedOf() throws IOException {
     String mounted = "/dev/b /mnt ext4\n";
-    assertThat(table("/dev/b /mnt auto defaults\n", mounted, note).noteUse(ON_SCRATCH)).isEmpty();
-    assertThat(note).doesNotExist();
     assertThat(
             table("/dev/b /mnt auto nofail\n", mounted, Path.of("/mnt/absent/note"))
-                .noteUse(ON_SCRATCH)
+                .noteUse(ON_SCRATCH, ":9092")
                 .orElseThrow())
         .contains("can write none");
   }
@@ -136,8 +147,10 @@ class MountTableTest {
     assertThat(above(entry(), "", "a disk2")).contains(top);
     assertThat(above(noise, "", "a disk")).contains(top);
     Path none = root.resolve("none");
-    assertThat(new MountTable(none, root.resolve("mounts"), none, List.of()).above(root))
+    assertThat(
+            new MountTable(none, root.resolve("mounts"), none, new UsedFolders(List.of()))
+                .above(root))
         .contains(top);
-    assertThat(new MountTable(none, none, none, List.of()).above(root)).isEmpty();
+    assertThat(new MountTable(none, none, none, new UsedFolders(List.of())).above(root)).isEmpty();
   }
 }

@@ -14,8 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleasedMountNoteTest {
   @Test
   void theNoteIsInTheHomeOfTheUser() {
-    assertThat(MountTable.OF_MACHINE.notes())
-        .contains(Path.of(System.getProperty("user.home"), ".barnabas-disks"));
+    assertThat(MountTable.OF_MACHINE.used().files())
+        .contains(
+            Path.of(
+                System.getenv().getOrDefault("HOME", System.getProperty("user.home")),
+                ".barnabas-disks"));
   }
 
   @Test
@@ -25,7 +28,8 @@ class ReleasedMountNoteTest {
             Files.writeString(root.resolve("fstab"), "/dev/xvdb /mnt auto nofail 0 2\n"),
             Files.writeString(root.resolve("mounts"), "/dev/a / ext4\n"),
             root.resolve("dev"),
-            List.of(Files.writeString(root.resolve("note"), "/mnt/a\n/mnt/b c\n")));
+            new UsedFolders(
+                List.of(Files.writeString(root.resolve("note"), "/mnt/a\n/mnt/b c\n"))));
 
     assertThat(table.above(Path.of("/mnt/b c"))).contains(new Mount(Path.of("/mnt"), false));
     assertThat(table.above(Path.of("/mnt/b"))).contains(new Mount(Path.of("/"), true));

@@ -1,5 +1,6 @@
 package io.barnabas.log.compaction;
 
+import io.barnabas.environment.Clock;
 import io.barnabas.environment.Volume;
 import io.barnabas.record.CompactedBatch;
 import io.barnabas.record.GrowingBuffer;
@@ -29,6 +30,7 @@ final class BatchRetention {
   private final FinishedTransactions transactions;
   private final LastBatches last;
   private final long nowMs;
+  private final long stampMs;
   private final long deleteRetentionMs;
   private @Nullable String firstSkipped;
 
@@ -39,12 +41,13 @@ final class BatchRetention {
       Survivors survivors,
       FinishedTransactions transactions,
       LastBatches last,
-      long nowMs,
+      Clock clock,
       long deleteRetentionMs) {
     this.survivors = survivors;
     this.transactions = transactions;
     this.last = last;
-    this.nowMs = nowMs;
+    this.nowMs = clock.nowForAge(deleteRetentionMs);
+    this.stampMs = clock.stampMs();
     this.deleteRetentionMs = deleteRetentionMs;
   }
 
@@ -153,7 +156,7 @@ final class BatchRetention {
       return OptionalLong.of(batch.baseTimestamp());
     }
     long horizonMs =
-        deleteRetentionMs > Long.MAX_VALUE - nowMs ? Long.MAX_VALUE : nowMs + deleteRetentionMs;
+        deleteRetentionMs > Long.MAX_VALUE - stampMs ? Long.MAX_VALUE : stampMs + deleteRetentionMs;
     return hasTombstone ? OptionalLong.of(horizonMs) : OptionalLong.empty();
   }
 }

@@ -47,7 +47,7 @@ final class CleaningPlanner {
     }
     List<SegmentPaths> dirty =
         sealed.subList(cleanCount, sealed.size()).stream().map(Segment::paths).toList();
-    long nowMs = state.shard().clock().wallMs();
+    long nowMs = state.shard().clock().nowForAge(settings.minLagMs());
     return lane.submit(volume -> times(volume, dirty))
         .thenApply(times -> plan(sealed, cleanCount, times, settings, nowMs));
   }

@@ -173,7 +173,7 @@ public final class LogCleaner {
         survivors,
         transactions,
         LastBatches.of(state.producers()),
-        state.shard().clock().wallMs(),
+        state.shard().clock(),
         state.config().compaction().deleteRetentionMs());
   }
 

@@ -158,7 +158,7 @@ public final class DirectorySurvey {
       return Verdict.GIVEN_UP;
     } else if (isUsed(path)) {
       return Verdict.OWN;
-    } else if (!isUnformattedMetadataDir(path) && (isInFstabOnly(path) || hasLostMount(path))) {
+    } else if (!isUnformattedMetadataDir(path) && (lacksExpectedDisk(path) || hasLostMount(path))) {
       return Verdict.UNMOUNTED;
     } else if (isPlaceOfMissing(path)) {
       return Verdict.MISSING;
@@ -257,7 +257,7 @@ public final class DirectorySurvey {
 
   /** Whether a missing disk may still be mounted over the folder; assumed if mounts are unknown. */
   private boolean mayBeBareMountPoint(Path path) {
-    return isInFstabOnly(path)
+    return lacksExpectedDisk(path)
         || hasLostMount(path)
         || missingAt(path)
             .anyMatch(it -> !roster.mounts().containsKey(it) || folder(path).mount().isEmpty());
@@ -274,7 +274,7 @@ public final class DirectorySurvey {
     return !logDirs.contains(path) && folder(path).content() == Content.FILES;
   }
 
-  private boolean isInFstabOnly(Path path) {
+  private boolean lacksExpectedDisk(Path path) {
     return folder(path).mount().filter(it -> !it.isMounted()).isPresent();
   }
 
@@ -415,8 +415,8 @@ public final class DirectorySurvey {
       return "%s has partition folders without their journal, which may have the newest records. Copy the whole old directory, with its hidden files. %s"
           .formatted(path, advice(nameOf(path)));
     }
-    return isInFstabOnly(path)
-        ? "Log directory %s is missing: %s is in /etc/fstab, but not mounted. Mount it. To continue without that disk, remove it from /etc/fstab"
+    return lacksExpectedDisk(path)
+        ? "Log directory %s is missing: %s is not mounted. Mount it. To continue without that disk, remove it from /etc/fstab, and from the file .barnabas-disks in the user's home, the installation or its logs folder"
             .formatted(path, folder(path).mount().orElseThrow().point())
         : advice(nameOf(path));
   }

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 public record IncarnationFile(Path directory) {
   private static final Pattern CONTENT = Pattern.compile("(-?\\d{1,18}) (\\S+)\n");
 
-  private Path file() {
+  public Path file() {
     return directory.resolve("broker-incarnation");
   }
 

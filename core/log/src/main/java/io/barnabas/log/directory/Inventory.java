@@ -3,6 +3,7 @@ package io.barnabas.log.directory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.environment.Volume;
+import io.barnabas.log.LateArrivals;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.folder.DataLossMarker;
@@ -134,6 +135,7 @@ public final class Inventory {
     Map<Path, Long> sizes = new HashMap<>();
     sizes.put(folder.resolve(PartitionMetadata.FILE_NAME), ANY_SIZE);
     sizes.put(folder.resolve(LeaderEpochs.FILE_NAME), ANY_SIZE);
+    sizes.put(folder.resolve(LateArrivals.FILE_NAME), ANY_SIZE);
     sizes.put(folder.resolve(LocalTier.COMPLETE_FLAG), ANY_SIZE);
     for (String item : items) {
       Matcher parts = OFFSET_ITEM.matcher(item);

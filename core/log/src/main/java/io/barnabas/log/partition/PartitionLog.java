@@ -247,7 +247,7 @@ public final class PartitionLog {
   /** Forgets producers that have been idle for longer than the settings say. */
   public void expireProducers() {
     long expirationMs = config().producerIdExpirationMs();
-    state().producers().expire(state().shard().clock().wallMs() - expirationMs);
+    state().producers().expire(state().shard().clock().nowForAge(expirationMs) - expirationMs);
   }
 
   /** Bytes of the log files. */

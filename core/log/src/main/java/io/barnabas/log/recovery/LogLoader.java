@@ -5,6 +5,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.Corruption;
+import io.barnabas.log.LateArrivals;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
@@ -245,10 +246,9 @@ public final class LogLoader {
     Optional<Corruption> finding =
         missing.isPresent() ? missing : recovery.corruption(start.cleanedOffset());
     transactions.finish(segments.loaded(), logEndOffset);
-    Optional<Corruption> corruption =
-        finding.isPresent()
-            ? finding
-            : checkpoint.mismatch(epochs, segments.loaded(), logEndOffset);
+    if (finding.isEmpty()) {
+      finding = checkpoint.mismatch(epochs, segments.loaded(), logEndOffset);
+    }
     return new LoadedLog(
         segments.loaded(),
         last.index(),
@@ -256,8 +256,22 @@ public final class LogLoader {
         Math.min(logStartOffset, logEndOffset),
         logEndOffset,
         epochs,
+        arrivalsIn(volume, entries),
         producers,
-        corruption);
+        finding);
+  }
+
+  private LateArrivals arrivalsIn(Volume volume, List<Volume.Entry> entries) throws IOException {
+    if (entries.stream().noneMatch(it -> it.name().equals(LateArrivals.FILE_NAME))) {
+      return new LateArrivals();
+    }
+    Path file = identity.folder().resolve(LateArrivals.FILE_NAME);
+    try {
+      return LateArrivals.decode(file, volume.readFully(file));
+    } catch (MalformedFileException e) {
+      LOG.warn("Retention counts from now on: {}", e.getMessage());
+      return LateArrivals.unknown();
+    }
   }
 
   /**

@@ -2,6 +2,7 @@ package io.barnabas.log.retention;
 
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Volume;
+import io.barnabas.log.LateArrivals;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.segment.Segment;
@@ -17,8 +18,8 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Finds the segments at the log's start that {@code retention.bytes} and {@code retention.ms} let
- * go. A segment's age is that of its youngest record; where no record has a time, it is that of the
- * last change to the file, as in Kafka.
+ * go. A segment's age is that of its youngest record, or of a {@link LateArrivals late arrival};
+ * where no record has a time, it is that of the last change to the file, as in Kafka.
  */
 public final class LogRetention {
   private final LogState state;
@@ -66,7 +67,7 @@ public final class LogRetention {
     Segment active = state.segments().active();
     List<SegmentPaths> sealed =
         committed.stream().filter(segment -> segment != active).map(Segment::paths).toList();
-    long oldestMs = state.shard().clock().wallMs() - limits.ms();
+    long oldestMs = state.shard().clock().nowForAge(limits.ms()) - limits.ms();
     SegmentIndex index = active.index();
     boolean isAhead =
         isLocal && index != null && index.largestTimestampMs() > state.shard().clock().wallMs();
@@ -98,6 +99,12 @@ public final class LogRetention {
                       && state.logEndOffset() == endOffset
                       && (isAhead ? old.activeFile() : isOld(active, old.activeFile(), oldestMs));
               int count = activeToo ? old.sealed() + 1 : old.sealed();
+              while (!isLocal
+                  && count > 0
+                  && state.lateArrivalBelow(endOf(committed.get(count - 1)))
+                      >= Math.max(0, oldestMs)) {
+                count--;
+              }
               return startAfter(committed, Math.max(tooMany, count));
             });
   }

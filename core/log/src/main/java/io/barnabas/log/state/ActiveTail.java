@@ -9,15 +9,15 @@ import io.barnabas.record.RecordBatch;
 public final class ActiveTail {
   private final SegmentIndex index;
   private final RecentBatches recent = new RecentBatches();
-  private final long createdMs;
   private final long jitterMs;
+  private long createdMs;
   private long firstTimestampMs;
 
   /**
    * The tail of a segment.
    *
    * @param firstTimestampMs largest timestamp of the segment's first batch, -1 if there is none
-   * @param createdMs wall-clock time from which its age counts if its records have no timestamps
+   * @param createdMs wall-clock time from which its age counts, unless it is empty
    * @param jitterMs how much earlier than {@code segment.ms} it is sealed, so that many are not
    *     sealed at once
    */
@@ -53,6 +53,7 @@ public final class ActiveTail {
   public boolean mustRoll(LogConfig config, long sizeBytes, AppendSummary append, long nowMs) {
     LogConfig.Segments limits = config.segments();
     if (sizeBytes == 0) {
+      createdMs = nowMs;
       return false;
     }
     return sizeBytes > limits.bytes() - append.sizeBytes()
@@ -61,8 +62,9 @@ public final class ActiveTail {
         || !index.reaches(append.lastOffset());
   }
 
-  /** By the records' own time if they have one, as in Kafka. */
+  /** By the records' own time, as in Kafka, or by the clock if their time passes more slowly. */
   private long ageMs(long appendTimestampMs, long nowMs) {
-    return firstTimestampMs < 0 ? nowMs - createdMs : appendTimestampMs - firstTimestampMs;
+    return Math.max(
+        nowMs - createdMs, firstTimestampMs < 0 ? 0 : appendTimestampMs - firstTimestampMs);
   }
 }

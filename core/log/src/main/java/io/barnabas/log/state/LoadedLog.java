@@ -1,6 +1,7 @@
 package io.barnabas.log.state;
 
 import io.barnabas.log.Corruption;
+import io.barnabas.log.LateArrivals;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.producer.ProducerStates;
 import io.barnabas.log.segment.Segment;
@@ -24,5 +25,6 @@ public record LoadedLog(
     long logStartOffset,
     long logEndOffset,
     LeaderEpochs epochs,
+    LateArrivals arrivals,
     ProducerStates producers,
     Optional<Corruption> corruption) {}

@@ -1,6 +1,7 @@
 package io.barnabas.log.state;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.log.LateArrivals;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
@@ -20,6 +21,7 @@ public final class LogState {
   private final LogIdentity identity;
   private final Segments segments;
   private final LeaderEpochs epochs;
+  private final LateArrivals arrivals;
   private final ProducerStates producers;
   private final LogIntegrity integrity;
   private LogConfig config;
@@ -44,6 +46,7 @@ public final class LogState {
     this.config = config;
     segments = new Segments(loaded.segments());
     epochs = loaded.epochs();
+    arrivals = loaded.arrivals();
     producers = loaded.producers();
     logStartOffset = loaded.logStartOffset();
     highWatermark = loaded.logStartOffset();
@@ -115,6 +118,20 @@ public final class LogState {
 
   public LeaderEpochs epochs() {
     return epochs;
+  }
+
+  public LateArrivals arrivals() {
+    return arrivals;
+  }
+
+  /** Notes a batch that arrives now, and is the next to be appended. */
+  public void noteArrival(long timestampMs) {
+    arrivals.note(logEndOffset, timestampMs, shard.clock().stampMs(), config.retention().ms());
+  }
+
+  /** When the last late batch below an offset arrived; -1 if there is none. */
+  public long lateArrivalBelow(long endOffset) {
+    return arrivals.latestBelow(endOffset, shard.clock().stampMs());
   }
 
   public ProducerStates producers() {

@@ -8,6 +8,7 @@ import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.FileChange;
+import io.barnabas.log.LateArrivals;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
@@ -150,6 +151,9 @@ public final class LogAppender {
       nextOffset = batch.nextOffset();
       maxTimestampMs = Math.max(maxTimestampMs, batch.maxTimestamp());
     }
+    if (origin == AppendOrigin.CLIENT) {
+      state.noteArrival(maxTimestampMs);
+    }
     return enqueue(
         batches,
         new AppendSummary(batches.remaining(), firstOffset, nextOffset - 1, maxTimestampMs),
@@ -207,6 +211,7 @@ public final class LogAppender {
                 appendTimeMs,
                 state.logStartOffset(),
                 false));
+    saveArrivals();
     WriteStep.Group group = queue.append(active, logEndOffset, batches, append);
     if (hasNewEpoch || isFirst(group)) {
       writeEpochsBeside(group);
@@ -217,6 +222,15 @@ public final class LogAppender {
           active.aborted().takeWrite(active.paths()), active.aborted().spill(active.paths()));
     }
     return append.stage();
+  }
+
+  /** The file is written before the batches that are queued next. */
+  public void saveArrivals() {
+    if (!state.arrivals().isSaved()) {
+      Path file = state.identity().folder().resolve(LateArrivals.FILE_NAME);
+      ByteBuffer content = state.arrivals().save();
+      queue.change(volume -> volume.replace(file, content), () -> {});
+    }
   }
 
   /** People look for the three files of a segment, which Kafka has from its first append. */

@@ -5,6 +5,7 @@ import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.DefaultReplication;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
@@ -17,7 +18,9 @@ import io.barnabas.protocol.message.AlterPartitionReassignmentsResponse;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsResponse.ReassignablePartitionResponse;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsResponse.ReassignableTopicResponse;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Decides AlterPartitionReassignments (KIP-455): begins to move partitions to other brokers, and
@@ -28,6 +31,7 @@ final class Reassignment {
   private final ClusterImage image;
   private final PartitionLimit limit;
   private final List<Message> records = new ArrayList<>();
+  private final Set<String> unmarked = new HashSet<>();
 
   Reassignment(Elections elections, ClusterImage image, PartitionLimit limit) {
     this.limit = limit;
@@ -94,6 +98,12 @@ final class Reassignment {
     elections
         .moved(topic, wish.partitionIndex(), plan.towards(wanted), partition.isr())
         .ifPresent(records::add);
+    // Fewer replicas are the operator's choice, which TopicGrowth must not undo.
+    if (wanted.size() < plan.goal().size()
+        && DefaultReplication.isMarked(image, name)
+        && unmarked.add(name)) {
+      records.add(DefaultReplication.unmark(name));
+    }
   }
 
   private static RefusedException unknown(String message) {

@@ -2,6 +2,7 @@ package io.barnabas.metadata.controller;
 
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.topic.ScheduleSettings;
+import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -34,7 +35,7 @@ record TopicAssignment(BrokerConfig broker, ReplicaPlacer placer) {
     }
     int factor =
         topic.replicationFactor() == DEFAULT
-            ? broker.defaultReplicationFactor()
+            ? broker.defaultReplicationFactor(Drains.of(image).usableBrokers(image))
             : topic.replicationFactor();
     if (factor <= 0) {
       throw new RefusedException(
@@ -42,6 +43,13 @@ record TopicAssignment(BrokerConfig broker, ReplicaPlacer placer) {
           "Replication factor was set to an invalid non-positive value.");
     }
     return placer.place(image, partitions, factor);
+  }
+
+  /** Whether nobody has chosen the replication factor, and the brokers were too few for it. */
+  boolean isToGrow(CreatableTopic topic, int factor) {
+    return topic.assignments().isEmpty()
+        && topic.replicationFactor() == DEFAULT
+        && factor < broker.defaultReplicationFactor(BrokerConfig.FULL_REPLICATION_FACTOR);
   }
 
   /**

@@ -11,6 +11,7 @@ import io.barnabas.metadata.ControllerResult;
 import io.barnabas.metadata.controller.node.TopicFeatureRules;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.DefaultReplication;
 import io.barnabas.metadata.image.EffectiveConfig;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.RetentionHold;
@@ -112,8 +113,9 @@ record TopicCreation(BrokerConfig broker, Randomness randomness, Clock clock) {
     TopicNameRules.check(topic.name(), image);
     BrokerConfig effective = EffectiveConfig.of(broker, image);
     Map<String, String> configs = configs(image, topic, effective);
-    List<List<Integer>> replicas =
-        new TopicAssignment(broker, new ReplicaPlacer(randomness)).of(image, topic);
+    TopicAssignment assignment = new TopicAssignment(broker, new ReplicaPlacer(randomness));
+    List<List<Integer>> replicas = assignment.of(image, topic);
+    int factor = replicas.getFirst().size();
     Optional<RestoredTopic> restored = RestoredTopic.in(topic, image);
     Uuid id = restored.map(RestoredTopic::id).orElseGet(() -> Uuid.random(randomness::nextUuid));
     // As in Kafka, the policy for configs sees a new topic's too, and first.
@@ -124,7 +126,7 @@ record TopicCreation(BrokerConfig broker, Randomness randomness, Clock clock) {
           new Proposal.Topic(
               topic.name(),
               replicas.size(),
-              replicas.getFirst().size(),
+              factor,
               topic.assignments().isEmpty() ? List.of() : replicas,
               configs));
     }
@@ -147,6 +149,9 @@ record TopicCreation(BrokerConfig broker, Randomness randomness, Clock clock) {
           RestoredTopic.restoredBytes(topic));
     }
     records.addAll(ConfigResource.ofTopic(topic.name()).changes(Map.of(), stored));
+    if (assignment.isToGrow(topic, factor)) {
+      records.add(DefaultReplication.mark(topic.name()));
+    }
     for (Message partition : NewPartitions.records(image, id, 0, replicas)) {
       records.add(
           restored.isEmpty() ? partition : restored.get().begin((PartitionRecord) partition));
@@ -165,8 +170,8 @@ record TopicCreation(BrokerConfig broker, Randomness randomness, Clock clock) {
             .topicId(id)
             .errorMessage(null)
             .numPartitions(replicas.size())
-            .replicationFactor((short) replicas.getFirst().size())
-            .configs(describe(configs, effective));
+            .replicationFactor((short) factor)
+            .configs(describe(configs, effective, factor));
     return new NewTopic(delta.apply(), records, result);
   }
 
@@ -195,9 +200,11 @@ record TopicCreation(BrokerConfig broker, Randomness randomness, Clock clock) {
   }
 
   private static List<CreatableTopicConfigs> describe(
-      Map<String, String> configs, BrokerConfig effective) {
+      Map<String, String> configs, BrokerConfig effective, int factor) {
     return new ConfigDescription(effective)
-        .ofTopic(configs).stream().map(TopicCreation::describe).toList();
+        .withReplicationFactor(factor).ofTopic(configs).stream()
+            .map(TopicCreation::describe)
+            .toList();
   }
 
   private static CreatableTopicConfigs describe(ConfigEntry entry) {

@@ -1,6 +1,7 @@
 package io.barnabas.metadata.election;
 
 import java.util.function.IntPredicate;
+import java.util.function.ToIntFunction;
 
 /**
  * What an election goes by.
@@ -9,7 +10,7 @@ import java.util.function.IntPredicate;
  * @param isSlow whether a broker leads only if no other can
  * @param forgetful a broker that may have lost the end of its logs, and so is not eligible to lead
  *     what others have; {@link #NOBODY} if all remember
- * @param minInsyncReplicas below this many in sync, those that were in sync last stay eligible
+ * @param minInSync below this many in sync, those that were in sync last stay eligible
  * @param keepsEligible whether the cluster keeps eligible leader replicas (KIP-966)
  * @param prefersFirst whether the first of the replicas takes over from a leader that works
  * @param allowsUnclean whether one that may lack committed records leads rather than nobody
@@ -18,7 +19,7 @@ record ElectionRules(
     IntPredicate inService,
     IntPredicate isSlow,
     int forgetful,
-    int minInsyncReplicas,
+    ToIntFunction<ReplicaPlan> minInSync,
     boolean keepsEligible,
     boolean prefersFirst,
     boolean allowsUnclean) {
@@ -26,11 +27,11 @@ record ElectionRules(
 
   ElectionRules preferringFirst() {
     return new ElectionRules(
-        inService, isSlow, forgetful, minInsyncReplicas, keepsEligible, true, allowsUnclean);
+        inService, isSlow, forgetful, minInSync, keepsEligible, true, allowsUnclean);
   }
 
   ElectionRules allowingUnclean() {
     return new ElectionRules(
-        inService, isSlow, forgetful, minInsyncReplicas, keepsEligible, prefersFirst, true);
+        inService, isSlow, forgetful, minInSync, keepsEligible, prefersFirst, true);
   }
 }

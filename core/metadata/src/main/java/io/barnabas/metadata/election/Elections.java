@@ -1,10 +1,12 @@
 package io.barnabas.metadata.election;
 
 import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.MinInSync;
 import io.barnabas.config.TopicConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.EffectiveConfig;
+import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.ReplicaSet;
@@ -138,8 +140,9 @@ public final class Elections {
   }
 
   private int minimumOf(TopicImage topic, int number) {
-    int replicas = topic.partitions().get(number).replicas().size();
-    return Math.clamp(rules(topic).minInsyncReplicas(), 1, replicas);
+    return EffectiveConfig.ofTopic(statics, image, topic.name())
+        .minInSync()
+        .of(topic.partitions().get(number).replicaSet().replicationFactor());
   }
 
   /** The change that a leader asks for with a reason. Empty if the reason does not hold. */
@@ -280,9 +283,24 @@ public final class Elections {
         inService,
         id -> reports != null && reports.hasSlowDisk(id),
         forgetful,
-        configs.minInsyncReplicas(),
+        plan -> leadersMinimum(configs.minInSync(), plan),
         keepsEligible,
         false,
         configs.allowsUncleanElection());
+  }
+
+  /**
+   * A replica that has left the ISR stays eligible only if no leader commits without it. Kafka's
+   * default minimum is 1, and so may be the value in a broker's own file.
+   */
+  private int leadersMinimum(MinInSync minimum, ReplicaPlan plan) {
+    return minimum.isSet() || plan.replicas().stream().allMatch(this::keepsDefaultMinimum)
+        ? minimum.of(plan.replicationFactor())
+        : 1;
+  }
+
+  private boolean keepsDefaultMinimum(int id) {
+    BrokerRegistration broker = image.brokers().get(id);
+    return broker != null && broker.features().contains(FeatureRange.defaultMinInSync());
   }
 }

@@ -65,7 +65,7 @@ final class PartitionElection {
 
   /** Those in sync last have all that is committed while too few are in sync to commit more. */
   private List<Integer> eligible() {
-    int enough = Math.min(rules.minInsyncReplicas(), plan.replicas().size());
+    int enough = rules.minInSync().applyAsInt(plan);
     // With nobody in sync they are needed even if the feature has been switched off since.
     if ((!rules.keepsEligible() && !before.isr().isEmpty()) || isr.size() >= enough) {
       return List.of();
@@ -122,7 +122,7 @@ final class PartitionElection {
       isr = List.of(leader);
       // One that may commit alone leaves the others behind.
       eligible =
-          isUnclean || !rules.keepsEligible() || rules.minInsyncReplicas() <= 1
+          isUnclean || !rules.keepsEligible() || rules.minInSync().applyAsInt(plan) <= 1
               ? List.of()
               : without(eligible, leader);
     }

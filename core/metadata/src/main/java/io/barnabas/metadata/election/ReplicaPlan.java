@@ -31,6 +31,11 @@ public record ReplicaPlan(List<Integer> replicas, List<Integer> adding, List<Int
     return new ReplicaPlan(all, without(all, origin).stream().sorted().toList(), unwanted);
   }
 
+  /** Replicas that are being added do not count. */
+  int replicationFactor() {
+    return replicas.size() - adding.size();
+  }
+
   public boolean isUnderWay() {
     return !adding.isEmpty() || !removing.isEmpty();
   }

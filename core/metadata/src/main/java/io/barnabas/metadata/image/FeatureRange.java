@@ -32,6 +32,11 @@ public record FeatureRange(String name, short lowest, short highest) {
     return new FeatureRange("barnabas.group.acls", (short) 0, (short) 1);
   }
 
+  /** A broker registers with it if it requires two of three replicas for {@code acks=all}. */
+  public static FeatureRange defaultMinInSync() {
+    return new FeatureRange("barnabas.default.min.isr", (short) 0, (short) 1);
+  }
+
   public static FeatureRange schemaValidation() {
     return new FeatureRange("barnabas.schema.validation", (short) 0, (short) 1);
   }

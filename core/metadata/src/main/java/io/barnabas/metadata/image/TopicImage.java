@@ -18,4 +18,9 @@ public record TopicImage(String name, Uuid id, List<PartitionImage> partitions) 
   public @Nullable PartitionImage partition(int partition) {
     return partition >= 0 && partition < partitions.size() ? partitions.get(partition) : null;
   }
+
+  /** The replication factor of the first partition, which Kafka's tools show for the topic. */
+  public int replicationFactor() {
+    return partitions.isEmpty() ? 1 : partitions.getFirst().replicaSet().replicationFactor();
+  }
 }

@@ -65,6 +65,11 @@ final class BrokerSession {
     return connection == IN_PROCESS;
   }
 
+  /** Whether the connection that carried the last heartbeat is still open. */
+  boolean isConnected() {
+    return connection != NO_CONNECTION;
+  }
+
   /** Whether this controller has reached the broker's listener, now or before. */
   boolean isReachable() {
     return isReachable;

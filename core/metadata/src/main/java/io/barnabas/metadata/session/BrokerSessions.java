@@ -18,6 +18,7 @@ import io.barnabas.protocol.message.BrokerHeartbeatResponse;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import io.barnabas.protocol.primitive.Uuid;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -165,6 +166,10 @@ public final class BrokerSessions {
     BrokerRegistration known = controller.image().brokers().get(request.brokerId());
     BrokerSession session = sessions.get(request.brokerId());
     if (known != null && session != null && isTaken(known, session, request, isOwn)) {
+      if (isClone(known, session, request)) {
+        return CompletableFuture.completedStage(
+            new BrokerRegistrationResponse().errorCode(ErrorCode.INVALID_REGISTRATION.code()));
+      }
       session.onRejected(request.incarnationId());
     } else if (isOwn || !mayBeLate(request)) {
       return controller.submit(new Command.RegisterBroker(request));
@@ -201,12 +206,28 @@ public final class BrokerSessions {
         && (session.isDuplicate(request.incarnationId()) || !(isReturning || session.isDead()));
   }
 
+  /**
+   * It runs beside the registered broker, on a copy of its disk, which falls behind from now on.
+   */
+  private static boolean isClone(
+      BrokerRegistration known, BrokerSession session, BrokerRegistrationRequest request) {
+    return session.isDuplicate(request.incarnationId())
+        && session.isConnected()
+        && !Collections.disjoint(request.logDirs(), known.logDirs())
+        && !hasSameEndpoints(known, request);
+  }
+
   private static boolean isSameNode(BrokerRegistration known, BrokerRegistrationRequest request) {
-    return request.logDirs().containsAll(known.logDirs())
-        && request.listeners().stream()
-            .map(it -> new Endpoint(it.name(), it.host(), it.port(), it.securityProtocol()))
-            .toList()
-            .equals(known.endpoints());
+    return request.logDirs().containsAll(known.logDirs()) && hasSameEndpoints(known, request);
+  }
+
+  /** Whether the request advertises the registration's addresses. */
+  public static boolean hasSameEndpoints(
+      BrokerRegistration known, BrokerRegistrationRequest request) {
+    return request.listeners().stream()
+        .map(it -> new Endpoint(it.name(), it.host(), it.port(), it.securityProtocol()))
+        .toList()
+        .equals(known.endpoints());
   }
 
   /** Takes a sign of life from the broker in this process. */

@@ -3,6 +3,7 @@ package io.barnabas.metadata.takeover;
 import io.barnabas.metadata.controller.RecordTransactions;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.DefaultReplication;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;
@@ -76,6 +77,7 @@ public final class KafkaImage {
           switch (record) {
             case PartitionRecord partition -> delta.replay(ledBy(nodeId, partition));
             case TopicRecord topic -> delta.replay(topic);
+            case ConfigRecord config when config.name().equals(DefaultReplication.KEY) -> {}
             case ConfigRecord config
                 when hasGroupConfigs || config.resourceType() != ConfigResource.Type.GROUP.id() ->
                 delta.replay(config);

@@ -110,12 +110,11 @@ class ContainerPageTest {
     type(REMOVE);
     String onlyData = "docker run --rm -v barnabas:/var/lib/barnabas ";
     assertThat(refused(onlyData + "barnabas"))
-        .contains("Mount its security volume", "/var/lib/barnabas/secured");
+        .contains("/opt/barnabas/config/security", "security.downgrade.enable");
     assertThat(refused("docker run --rm " + VOLUME + " barnabas kafka-server-start.sh"))
         .contains("start it by the image's entry point");
 
-    type(onlyData + "barnabas rm /var/lib/barnabas/secured");
-    start(RUN + "-v barnabas:/var/lib/barnabas barnabas");
+    start(RUN + "-e KAFKA_SECURITY_DOWNGRADE_ENABLE=true -v barnabas:/var/lib/barnabas barnabas");
     assertThat(type(READ)).isEqualTo("hello\n");
   }
 

@@ -205,7 +205,7 @@ class SystemdTest {
     machine.type(attach + "; " + create + "; systemctl start barnabas; " + PRODUCE);
     machine.type("systemctl stop barnabas; umount /mnt");
     machine.refused("systemctl start barnabas");
-    assertThat(machine.journal("err")).contains("/mnt is in /etc/fstab, but not mounted");
+    assertThat(machine.journal("err")).contains("/mnt is not mounted");
     assertThat(machine.type("ls -A /mnt/kafka")).isEmpty();
 
     machine.type(attach);

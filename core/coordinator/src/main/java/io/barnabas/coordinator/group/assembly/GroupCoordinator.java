@@ -188,4 +188,9 @@ public final class GroupCoordinator implements StateMachine {
     protocols.forEach(GroupProtocol::onUnloaded);
     offsets.onUnloaded();
   }
+
+  /** Looks for expired offsets ahead of the next check. */
+  public void expireOffsetsSoon() {
+    offsets.expireSoon();
+  }
 }

@@ -46,7 +46,7 @@ public final class ClassicGroup implements Group {
     this.groupId = groupId;
     this.context = context;
     phaseEnd = new Deadline(context.clock(), context.timers());
-    stateSinceMs = context.clock().wallMs();
+    stateSinceMs = context.clock().stampMs();
     weigh();
   }
 
@@ -109,7 +109,7 @@ public final class ClassicGroup implements Group {
 
   void become(ClassicState next) {
     state = next;
-    stateSinceMs = context.clock().wallMs();
+    stateSinceMs = context.clock().stampMs();
   }
 
   /** Milliseconds since the epoch, -1 if the record did not tell. */

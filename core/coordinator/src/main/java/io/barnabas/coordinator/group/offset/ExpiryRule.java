@@ -7,8 +7,8 @@ import io.barnabas.environment.Clock;
 import java.util.function.Supplier;
 
 /**
- * Removes offsets that nobody has used for the time of retention (KIP-211), and empty groups that
- * have no offset left.
+ * Removes offsets that nobody has used for the time of retention (KIP-211), unless they are
+ * reprieved, and empty groups that have no offset left.
  */
 record ExpiryRule(
     CommittedOffsets offsets,
@@ -16,7 +16,7 @@ record ExpiryRule(
     KnownGroups groups,
     Supplier<TopicCatalog> topics,
     Clock clock,
-    long retentionMs)
+    OffsetConfig config)
     implements Sweeps.Rule {
   @Override
   public void collect(String groupId, TombstoneBatch piece) {
@@ -55,7 +55,8 @@ record ExpiryRule(
       boolean expired =
           isExpired(partitions.offsetAt(place), unused)
               && !isPending(group, topic.topic(), partition)
-              && !isKeptCopy(topic.topic(), partitions.offsetAt(place));
+              && !isKeptCopy(topic.topic(), partitions.offsetAt(place))
+              && !isReprieved(topic.topic(), partition, partitions.offsetAt(place));
       if (expired && piece.isFull()) {
         return false;
       }
@@ -75,13 +76,25 @@ record ExpiryRule(
     TopicCatalog.Topic topic = topics.get().find(name);
     if (topic != null
         && topic.restoredMs() > 0
-        && clock.wallMs() - topic.restoredMs() < retentionMs) {
+        && nowMs() - topic.restoredMs() < config.retentionMs()) {
       return true;
     }
     TopicCatalog.Mirror mirror = topic == null ? null : topic.mirror();
     return mirror != null
         && !offset.isLocalIn(mirror)
-        && (mirror.promotedMs() < 0 || clock.wallMs() - mirror.promotedMs() < retentionMs);
+        && (mirror.promotedMs() < 0 || nowMs() - mirror.promotedMs() < config.retentionMs());
+  }
+
+  /** A client that has asked for an expiry gets it. */
+  private boolean isReprieved(String name, int partition, CommittedOffset offset) {
+    TopicCatalog.Topic topic = topics.get().find(name);
+    return topic != null
+        && !offset.hasExpiry()
+        && config.reprieve().keeps(topic, partition, offset.offset());
+  }
+
+  private long nowMs() {
+    return clock.nowForAge(config.retentionMs());
   }
 
   private boolean isPending(Group group, String topic, int partition) {
@@ -99,9 +112,9 @@ record ExpiryRule(
   }
 
   private boolean isExpired(CommittedOffset offset, long unusedSinceMs) {
-    long nowMs = clock.wallMs();
+    long nowMs = nowMs();
     return offset.hasExpiry()
         ? nowMs >= offset.expireTimestampMs()
-        : nowMs - Math.max(unusedSinceMs, offset.commitTimestampMs()) >= retentionMs;
+        : nowMs - Math.max(unusedSinceMs, offset.commitTimestampMs()) >= config.retentionMs();
   }
 }

@@ -47,7 +47,7 @@ final class OffsetCommitDraft {
     this.offsets = commits.offsets();
     this.catalog = commits.topics().get();
     this.metadataMaxChars = commits.config().metadataMaxChars();
-    this.nowMs = commits.context().clock().wallMs();
+    this.nowMs = commits.context().clock().stampMs();
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.group.offset;
 
+import io.barnabas.coordinator.group.TopicCatalog;
+
 /**
  * Holds the broker's settings of committed offsets.
  *
@@ -8,4 +10,17 @@ package io.barnabas.coordinator.group.offset;
  * @param retentionMs {@code offsets.retention.minutes}: how long unused offsets stay
  * @param checkIntervalMs {@code offsets.retention.check.interval.ms}
  */
-public record OffsetConfig(int metadataMaxChars, long retentionMs, long checkIntervalMs) {}
+public record OffsetConfig(
+    int metadataMaxChars, long retentionMs, long checkIntervalMs, Reprieve reprieve) {
+  /** Decides which offsets stay beyond their retention. */
+  @FunctionalInterface
+  public interface Reprieve {
+    Reprieve NONE = (_, _, _) -> false;
+
+    boolean keeps(TopicCatalog.Topic topic, int partition, long offset);
+  }
+
+  public OffsetConfig(int metadataMaxChars, long retentionMs, long checkIntervalMs) {
+    this(metadataMaxChars, retentionMs, checkIntervalMs, Reprieve.NONE);
+  }
+}

@@ -70,9 +70,14 @@ public final class Offsets {
         new Sweeps(
             context,
             groups,
-            new ExpiryRule(offsets, pending, groups, topics, context.clock(), config.retentionMs()),
+            new ExpiryRule(offsets, pending, groups, topics, context.clock(), config),
             config.checkIntervalMs());
     this.administration = new GroupAdministration(offsets, pending, groups);
+  }
+
+  /** Looks for expired offsets ahead of the next check. */
+  public void expireSoon() {
+    sweeps.expireSoon();
   }
 
   public GroupAdministration administration() {

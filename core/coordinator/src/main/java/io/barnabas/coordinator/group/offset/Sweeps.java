@@ -11,6 +11,7 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Removes the offsets that no client asks to remove: by the clock, and with deleted topics. A sweep
@@ -34,6 +35,7 @@ final class Sweeps {
   private final KnownGroups groups;
   private final ExpiryRule expiry;
   private final long checkIntervalMs;
+  private @Nullable Task expiring;
 
   Sweeps(CoordinatorContext context, KnownGroups groups, ExpiryRule expiry, long checkIntervalMs) {
     this.context = context;
@@ -46,7 +48,14 @@ final class Sweeps {
   /** From now on offsets expire. */
   void start() {
     Sweep sweep = new Sweep(() -> groups.all().stream().map(Group::groupId).toList(), expiry);
-    tasks.loop("offset expiry", RETRY, () -> sweep.step(checkIntervalMs)).runIn(checkIntervalMs);
+    expiring = tasks.loop("offset expiry", RETRY, () -> sweep.step(checkIntervalMs));
+    expiring.runIn(checkIntervalMs);
+  }
+
+  void expireSoon() {
+    if (expiring != null) {
+      expiring.runWithin(0);
+    }
   }
 
   void stop() {

@@ -32,6 +32,14 @@ public record Drains(Set<Integer> brokers) {
         .toList();
   }
 
+  /** The number of brokers that a new topic may use, including those that are down. */
+  public int usableBrokers(ClusterImage image) {
+    return (int)
+        image.brokers().values().stream()
+            .filter(it -> !it.isCordoned() && !brokers.contains(it.id()))
+            .count();
+  }
+
   /**
    * Rejects new replicas on a draining broker, which may be stopped at any time once it is reported
    * empty.
