@@ -194,7 +194,7 @@ public final class Exchange {
    * Sends a chunked body. The whole transfer has a time limit, because the writer holds memory
    * until it ends.
    */
-  public void sendChunked(String type, BodyWriter writer) throws IOException {
+  public void sendChunked(int status, String type, BodyWriter writer) throws IOException {
     responseHeaders.set("Content-Type", type);
     if (!head.isHttp10()) {
       responseHeaders.set("Transfer-Encoding", "chunked");
@@ -203,11 +203,11 @@ public final class Exchange {
     keepsAlive &= !head.isHttp10();
     if (head.isHead()) {
       responseHeaders.remove("Transfer-Encoding");
-      last = whole(200, ByteBuffer.allocate(0));
+      last = whole(status, ByteBuffer.allocate(0));
       return;
     }
     connection.resetOnClose(head.isHttp10());
-    write(new DefaultHttpResponse(HttpVersion.HTTP_1_1, begin(200), responseHeaders));
+    write(new DefaultHttpResponse(HttpVersion.HTTP_1_1, begin(status), responseHeaders));
     OutputStream out = new BufferedOutputStream(new Pieces());
     writer.writeTo(out);
     out.flush();
@@ -220,7 +220,7 @@ public final class Exchange {
     writePatienceNs = Long.MAX_VALUE;
     // Without this header, nginx holds events back until its buffer is full.
     responseHeaders.set("X-Accel-Buffering", "no");
-    sendChunked(type, writer);
+    sendChunked(200, type, writer);
   }
 
   private FullHttpResponse whole(int status, ByteBuffer content) {

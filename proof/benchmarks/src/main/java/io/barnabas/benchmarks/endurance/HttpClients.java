@@ -72,11 +72,14 @@ final class HttpClients {
 
   private JsonNode post(Port port, String path, String type, Object body)
       throws IOException, InterruptedException {
-    return JSON.readTree(
-        send(
-            request(port, path)
-                .header("Content-Type", type)
-                .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)))));
+    return JSON.readTree(send(posting(port, path, type, body)));
+  }
+
+  private HttpRequest.Builder posting(Port port, String path, String type, Object body)
+      throws IOException {
+    return request(port, path)
+        .header("Content-Type", type)
+        .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)));
   }
 
   /** Produces Avro. After a failure, the records may or may not have been stored. */
@@ -93,9 +96,9 @@ final class HttpClients {
                   SCHEMA,
                   "records",
                   batch.values().stream().map(it -> Map.of("value", it)).toList()));
-      if (!response.findValues("error_code").stream().allMatch(JsonNode::isNull)) {
-        throw new IOException(response.toString());
-      }
+      Ledger.require(
+          response.findValues("error_code").stream().allMatch(JsonNode::isNull),
+          "Status 200 hides a failed record: " + response);
       ledger.acknowledge();
     } catch (IOException e) {
       batch.values().forEach(ledger::allowCopy);
@@ -104,15 +107,18 @@ final class HttpClients {
   }
 
   void produceWithoutSchema(String topic) throws IOException, InterruptedException {
-    JsonNode response =
-        post(
+    HttpRequest.Builder request =
+        posting(
             Port.PROXY,
             "/topics/" + topic,
             "application/vnd.kafka.json.v2+json",
             Map.of("records", List.of(Map.of("value", Ledger.WITHDRAWN))));
-    Ledger.require(
-        response.at("/offsets/0/error_code").isInt(),
-        topic + " accepted a record without a schema");
+    HttpResponse<String> response =
+        http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    Ledger.require(response.statusCode() != 200, topic + " accepted a record without a schema");
+    if (response.statusCode() != 422) {
+      throw new IOException(response + " " + response.body());
+    }
   }
 
   /**

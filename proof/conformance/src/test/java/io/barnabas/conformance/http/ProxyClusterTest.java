@@ -79,6 +79,7 @@ class ProxyClusterTest {
             CompletableFuture.supplyAsync(
                 () -> ann.produce("lonely", 1), Thread::startVirtualThread);
         assertThat(ann.read("lonely", 0, "").code()).isEqualTo(50301);
+        assertThat(write.get().status()).isEqualTo(503);
         assertThat(write.get().json().at("/offsets/0/error_code").asInt()).isEqualTo(2);
         nodes.restart(2);
         nodes.process(2).awaitReady();

@@ -214,18 +214,18 @@ class ProxyTest {
   }
 
   @Test
-  void aRecordThatTheBrokerRefusesHasItsOwnError() throws Exception {
+  void aRecordThatTheBrokerRefusesHasItsOwnErrorAndSetsTheStatus() throws Exception {
     create("small", 1, Map.of("max.message.bytes", "200"));
-    JsonNode offsets =
-        proxy
-            .produce(
-                "small",
-                "json",
-                "{'records':[{'value':1},{'value':'" + "x".repeat(300) + "'},{'value':3}]}")
-            .json()
-            .path("offsets");
-    assertThat(offsets.findValuesAsText("error_code")).containsExactly("null", "1", "null");
+    String records = "{'value':1},{'value':'" + "x".repeat(300) + "'},{'value':3}]}";
+    var reply = proxy.produce("small", "json", "{'records':[" + records);
+    assertThat(reply.status()).isEqualTo(413);
+    assertThat(reply.json().findValuesAsText("error_code")).containsExactly("null", "1", "null");
     assertThat(values(proxy.read("small", 0, "format=json"))).containsExactly("1", "3");
+
+    String many = "{'records':[" + "{},".repeat(1_000) + records;
+    var chunked = proxy.produce("small/partitions/0", "json", many);
+    assertThat(chunked.status()).isEqualTo(413);
+    assertThat(chunked.json().path("offsets")).hasSize(1_003);
   }
 
   /**

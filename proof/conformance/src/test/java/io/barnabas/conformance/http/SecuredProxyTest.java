@@ -233,12 +233,9 @@ class SecuredProxyTest {
     for (String topic : List.of("__consumer_offsets", "__cluster_metadata")) {
       acl("kim", AclOperation.ALL, topic, AclPermissionType.ALLOW);
     }
-    assertThat(
-            kim.produce("__consumer_offsets", "json", "{'records':[{'key':1}]}")
-                .json()
-                .at("/offsets/0/error_code")
-                .asInt())
-        .isEqualTo(1);
+    var refused = kim.produce("__consumer_offsets", "json", "{'records':[{'key':1}]}");
+    assertThat(refused.status()).isEqualTo(422);
+    assertThat(refused.json().at("/offsets/0/error_code").asInt()).isEqualTo(1);
     assertThat(kim.read("__cluster_metadata", 0, "").code()).isEqualTo(40401);
     assertThat(kim.produce("__cluster_metadata", 1).code()).isEqualTo(40401);
   }

@@ -25,6 +25,7 @@ record Page(long offset, long limit) {
   /** Serializes each element as it is sent, so that a long list is never held in memory. */
   <T> Response respond(Stream<T> elements, Function<T, ?> toJson) {
     return new Response.Chunked(
+        200,
         json -> {
           json.writeStartArray();
           for (Iterator<T> it = elements.skip(offset).limit(limit).iterator(); it.hasNext(); ) {

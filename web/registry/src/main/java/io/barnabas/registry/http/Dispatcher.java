@@ -217,8 +217,9 @@ final class Dispatcher implements HttpServer.Handler {
           exchange.send(200, mediaType, body);
         }
       }
-      case Response.Chunked(Response.JsonWriting writing) ->
+      case Response.Chunked(int status, Response.JsonWriting writing) ->
           exchange.sendChunked(
+              status,
               mediaType,
               out -> {
                 try (JsonGenerator generator = JsonCodec.generator(out)) {

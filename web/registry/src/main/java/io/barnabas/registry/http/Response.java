@@ -18,7 +18,7 @@ public sealed interface Response {
   record Leased(ByteBuffer body, MemoryPool.Lease lease) implements Response {}
 
   /** JSON that is too large to buffer. If writing fails, the connection is dropped. */
-  record Chunked(JsonWriting writing) implements Response {}
+  record Chunked(int status, JsonWriting writing) implements Response {}
 
   /** Server-sent events. They count against the stream limit, but not against request memory. */
   record Events(Source source) implements Response {}

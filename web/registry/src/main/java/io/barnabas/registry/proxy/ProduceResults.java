@@ -1,5 +1,15 @@
 package io.barnabas.registry.proxy;
 
+import static io.barnabas.client.ServerErrorException.isAmong;
+import static io.barnabas.protocol.ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
+import static io.barnabas.protocol.ErrorCode.INVALID_RECORD;
+import static io.barnabas.protocol.ErrorCode.INVALID_TIMESTAMP;
+import static io.barnabas.protocol.ErrorCode.INVALID_TOPIC_EXCEPTION;
+import static io.barnabas.protocol.ErrorCode.MESSAGE_TOO_LARGE;
+import static io.barnabas.protocol.ErrorCode.POLICY_VIOLATION;
+import static io.barnabas.protocol.ErrorCode.RECORD_LIST_TOO_LARGE;
+import static io.barnabas.protocol.ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.produce.RecordMetadata;
@@ -16,6 +26,7 @@ final class ProduceResults {
   private final long[] offsets;
   private final @Nullable ClientException[] failures;
   private int count;
+  private int status = 200;
 
   ProduceResults(int records) {
     partitions = new int[records];
@@ -33,6 +44,31 @@ final class ProduceResults {
     ClientException last = count == 0 ? null : failures[count - 1];
     boolean isSame = last != null && Objects.equals(last.getMessage(), failure.getMessage());
     failures[count++] = isSame ? last : failure;
+    status = Math.max(status, statusOf(failure));
+  }
+
+  /**
+   * Returns 200 only if every record was written. The highest status wins, because senders repeat a
+   * request after a 5xx, and drop it after a 4xx.
+   */
+  int status() {
+    return status;
+  }
+
+  private static int statusOf(ClientException failure) {
+    if (isRetriable(failure)) {
+      return 503;
+    }
+    if (isAmong(failure, MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE)) {
+      return 413;
+    }
+    if (isAmong(failure, TOPIC_AUTHORIZATION_FAILED, CLUSTER_AUTHORIZATION_FAILED)) {
+      return 403;
+    }
+    return isAmong(
+            failure, INVALID_RECORD, INVALID_TIMESTAMP, INVALID_TOPIC_EXCEPTION, POLICY_VIOLATION)
+        ? 422
+        : 500;
   }
 
   void requireAllWritten() {

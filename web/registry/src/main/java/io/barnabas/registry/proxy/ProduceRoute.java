@@ -18,6 +18,7 @@ import io.barnabas.schema.encode.EncodingBudget;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -132,13 +133,13 @@ record ProduceRoute(
           out.writeEndObject();
         };
     if (results.count() > FEW_RECORDS) {
-      return new Response.Chunked(writing);
+      return new Response.Chunked(results.status(), writing);
     }
     ByteArrayOutputStream whole = new ByteArrayOutputStream(128);
     try (JsonGenerator out = JsonCodec.generator(whole)) {
       writing.writeTo(out);
     }
-    return Response.bytes(whole.toByteArray());
+    return new Response.Whole(results.status(), ByteBuffer.wrap(whole.toByteArray()));
   }
 
   /**

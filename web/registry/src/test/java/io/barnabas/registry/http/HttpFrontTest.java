@@ -45,6 +45,7 @@ class HttpFrontTest {
                 "/broken",
                 _ ->
                     new Response.Chunked(
+                        200,
                         json -> {
                           json.writeStartArray();
                           throw new HttpError(500, "half way");
