@@ -315,7 +315,7 @@ class UsageTest {
   }
 
   @Test
-  void without_a_broker_the_message_says_how_to_start_one() throws IOException {
+  void without_a_broker_the_message_names_the_address_and_advises_no_start() throws IOException {
     int port;
     try (ServerSocket gone = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = gone.getLocalPort();
@@ -327,7 +327,7 @@ class UsageTest {
         .isEqualTo(
             "Error while executing topic command : nothing listens at 127.0.0.1:"
                 + port
-                + "; is the broker running? Start it with bin/kafka-server-start.sh"
+                + "; is the broker running?"
                 + System.lineSeparator());
   }
 }

@@ -13,10 +13,12 @@ import io.barnabas.cli.storage.ServerConfigFile;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.network.BrokerAddress;
+import io.barnabas.client.network.ConnectionException;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.InvalidConfigException;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.log.LogException;
+import io.barnabas.log.directory.DirectorySummary;
 import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.plugin.Plugins;
 import io.barnabas.registry.store.MigrationCheck;
@@ -25,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,7 +43,7 @@ import picocli.CommandLine.Parameters;
       "",
       "For a running KRaft cluster, give --bootstrap-server, a node's server.properties, or both.",
       "",
-      "For a single KRaft node of Kafka 3.9 or 4 that is stopped, name its log directories.",
+      "For a single KRaft node of Kafka 3.9 or 4 that is stopped, name its server.properties or its log directories.",
       "",
       "For a Kafka with ZooKeeper, 0.11 to 3.9 and of any size, name its server.properties. It may be running meanwhile.",
       "",
@@ -114,19 +117,24 @@ final class ImportKafkaCommand implements Callable<Integer> {
     refuse(
         logDirs.isEmpty() == (bootstrapServer == null),
         "name Kafka's server.properties, or its log directories, or give --bootstrap-server");
-    return bootstrapServer == null ? checkDirectories() : checkRunning(bootstrapServer, null);
+    return bootstrapServer == null ? checkNamedDirectories() : checkRunning(bootstrapServer, null);
   }
 
-  private boolean checkDirectories() {
+  private boolean checkNamedDirectories() {
     refuse(commandConfig != null, "--command-config is for a running KRaft cluster");
-    List<Path> paths = logDirs.stream().map(ImportKafkaCommand::existing).toList();
-    Path metadata = metadataDir == null ? paths.getFirst() : existing(metadataDir);
+    return checkDirectories(logDirs, logDirs.getFirst(), null);
+  }
+
+  private boolean checkDirectories(
+      List<Path> dirs, Path defaultMetadataDir, @Nullable BrokerConfig file) {
+    List<Path> paths = dirs.stream().map(ImportKafkaCommand::existing).toList();
+    Path metadata = existing(metadataDir == null ? defaultMetadataDir : metadataDir);
     try {
       TakeoverPlan plan = TakeoverPlan.check(new NioVolume(), paths, metadata);
       if (plan.hasOtherNodes()) {
-        return new KraftCheck(console.out()).run(plan);
+        return new KraftCheck(console.out()).run(plan, file);
       }
-      new PlanReport(console.out()).print(plan, paths);
+      new PlanReport(console.out()).print(plan, paths, file);
       return plan.isPossible();
     } catch (TakeoverRefusedException | IOException e) {
       String hint =
@@ -142,7 +150,7 @@ final class ImportKafkaCommand implements Callable<Integer> {
       BrokerConfig config = ServerConfigFile.read(file, Plugins::checkClasses);
       if (config.cluster().zooKeeper().isEmpty()) {
         BrokerConfig.checkStart(config);
-        return checkRunning(bootstrapServer == null ? addressIn(config) : bootstrapServer, config);
+        return bootstrapServer == null ? checkNode(config) : checkRunning(bootstrapServer, config);
       }
       refuse(
           bootstrapServer != null || commandConfig != null,
@@ -150,6 +158,48 @@ final class ImportKafkaCommand implements Callable<Integer> {
       return new ZooKeeperCheck(console.out(), file, config).run();
     } catch (InvalidConfigException | MetadataStoreException | ForeignDirectoryException e) {
       throw new ClientException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Checks a KRaft node's directories if it is stopped, and otherwise its cluster. */
+  private boolean checkNode(BrokerConfig file) {
+    Path metadata = Path.of(file.storage().metadataLogDir());
+    List<Path> dirs =
+        file.cluster().isBroker()
+            ? file.storage().logDirs().stream().map(Path::of).toList()
+            : List.of(metadata);
+    boolean namesDirs =
+        file.sets("log.dirs")
+            || file.sets("log.dir")
+            || (!file.cluster().isBroker() && file.sets("metadata.log.dir"));
+    if (namesDirs && isStopped(dirs, metadata)) {
+      return checkDirectories(dirs, metadata, file);
+    }
+    try {
+      return checkRunning(addressIn(file), file);
+    } catch (ConnectionException e) {
+      String remedy =
+          namesDirs
+              ? "run this on its machine, as the owner of " + metadata
+              : "add its log.dirs to the file; Kafka's default is /tmp/kafka-logs";
+      throw e.isAuthenticationFailure()
+          ? e
+          : new ClientException("%s%nIf Kafka is stopped, %s".formatted(e.getMessage(), remedy), e);
+    }
+  }
+
+  /** False also if the directories are on another machine, or this user may not test the locks. */
+  private static boolean isStopped(List<Path> dirs, Path metadata) {
+    try {
+      boolean isFormatted = false;
+      for (Path dir : Stream.concat(dirs.stream(), Stream.of(metadata)).toList()) {
+        isFormatted |=
+            Files.isDirectory(dir)
+                && DirectorySummary.read(new NioVolume(), dir).metaProperties().isPresent();
+      }
+      return isFormatted;
+    } catch (IOException | LogException _) {
+      return false;
     }
   }
 

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks whether the nodes of a KRaft cluster can be replaced one by one. */
@@ -41,11 +40,7 @@ record KraftCheck(PrintStream out) {
     PlanReport report = new PlanReport(out);
     report.list("Before you stop a node:", survey.cautions());
     report.list("In the brokers' settings:", survey.warnings());
-    if (file != null) {
-      report.list(
-          "In the file:", Stream.concat(file.warnings().stream(), file.notes().stream()).toList());
-    }
-    report.list(ChangedDefaults.TITLE, ChangedDefaults.ofKraft(survey.image(), file));
+    report.listSettings(survey.image(), file);
     report.list(
         "Not checked, because brokers do not report them:",
         List.of(
@@ -55,15 +50,16 @@ record KraftCheck(PrintStream out) {
   }
 
   /** Checks the cluster metadata in a stopped node's directories. */
-  boolean run(TakeoverPlan plan) {
+  boolean run(TakeoverPlan plan, @Nullable BrokerConfig file) {
     out.printf(
         "Cluster %s, node %d. The cluster has other nodes, so this one stays in it.%n",
         plan.image().clusterId(), plan.owner().nodeId());
-    new PlanReport(out)
-        .list(
-            "Not checked, because the directories do not record them:",
-            List.of(
-                "the nodes' settings and health: run this with --bootstrap-server while the cluster runs"));
+    PlanReport report = new PlanReport(out);
+    report.listSettings(plan.image(), file);
+    report.list(
+        "Not checked, because the directories do not record them:",
+        List.of(
+            "the nodes' settings and health: run this with --bootstrap-server while the cluster runs"));
     return conclude(plan.image(), List.of(), false);
   }
 
@@ -93,7 +89,7 @@ record KraftCheck(PrintStream out) {
     out.println("It can be migrated. Nothing was changed.");
     out.println(
         isAlone
-            ? "This is a single node, which is taken over: stop Kafka, and run this check on its log.dirs."
+            ? "This is a single node, which is taken over: stop Kafka, and run this check on its server.properties."
             : NODE_BY_NODE);
     return true;
   }

@@ -1,7 +1,9 @@
 package io.barnabas.cli.front;
 
 import io.barnabas.broker.takeover.TakeoverPlan;
+import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.text.ShellWord;
+import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.takeover.Finding;
@@ -10,10 +12,12 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Tells what a take-over would come to. */
 record PlanReport(PrintStream out) {
-  void print(TakeoverPlan plan, List<Path> logDirs) {
+  void print(TakeoverPlan plan, List<Path> logDirs, @Nullable BrokerConfig file) {
     out.printf(
         "Cluster %s, node %d, metadata.version %s, %s.%n",
         plan.image().clusterId(),
@@ -37,17 +41,27 @@ record PlanReport(PrintStream out) {
     list(
         "Not taken along (Kafka's metadata log, which is kept aside, still has it):",
         plan.findings(Finding.Weight.LEFT_BEHIND));
-    list(ChangedDefaults.TITLE, ChangedDefaults.ofKraft(plan.image(), null));
+    listSettings(plan.image(), file);
     list("What stands in the way:", plan.findings(Finding.Weight.REFUSED));
     out.println();
     out.println(
         plan.isPossible()
             ? "Nothing was changed. To take it over, give Kafka's own server.properties to kafka-server-start.sh: it has the retention, listeners and security."
-                + System.lineSeparator()
-                + "With the default settings instead: kafka-server-start.sh --override log.dirs="
-                + ShellWord.of(
-                    logDirs.stream().map(Path::toString).collect(Collectors.joining(",")))
             : "It can't be taken over like this. Nothing was changed.");
+    if (plan.isPossible() && file == null) {
+      out.println(
+          "With the default settings instead: kafka-server-start.sh --override log.dirs="
+              + ShellWord.of(
+                  logDirs.stream().map(Path::toString).collect(Collectors.joining(","))));
+    }
+  }
+
+  /** Lists the warnings of a KRaft node's file, and the defaults that it leaves to differ. */
+  void listSettings(ClusterImage image, @Nullable BrokerConfig file) {
+    if (file != null) {
+      list("In the file:", Stream.concat(file.warnings().stream(), file.notes().stream()).toList());
+    }
+    list(ChangedDefaults.TITLE, ChangedDefaults.ofKraft(image, file));
   }
 
   void print(MigrationCheck check) {

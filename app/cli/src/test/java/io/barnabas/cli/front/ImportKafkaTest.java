@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.cli.ToolRun;
 import io.barnabas.cli.endtoend.TestBroker;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
@@ -104,6 +107,59 @@ class ImportKafkaTest {
         .contains("--bootstrap-server");
   }
 
+  private static int unusedPort() throws IOException {
+    for (int port = 27_200; ; port++) {
+      try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+        return port;
+      } catch (BindException _) {
+        // Try the next port.
+      }
+    }
+  }
+
+  /** Checks a KRaft node's file, at whose listener nothing listens. */
+  private ToolRun checkFile(Path folder, String... lines) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("server.properties"),
+            """
+            process.roles=broker,controller
+            node.id=4
+            controller.quorum.voters=4@127.0.0.1:27191
+            controller.listener.names=CONTROLLER
+            listeners=PLAINTEXT://127.0.0.1:%d,CONTROLLER://127.0.0.1:27191
+            """
+                    .formatted(unusedPort())
+                + String.join("\n", lines));
+    return ToolRun.of(BarnabasCommand::create, "import-kafka", "--check", file.toString());
+  }
+
+  @Test
+  void the_file_of_a_stopped_node_has_its_directories_checked(@TempDir Path other)
+      throws IOException {
+    List<Path> before = names();
+    ToolRun run = checkFile(other, "log.dirs=" + data, "log.message.timestamp.after.max.ms=1");
+    assertThat(run.err()).isEmpty();
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.out())
+        .startsWith("Cluster c1, node 4")
+        .doesNotContain("--override", "log.message.timestamp.after.max.ms");
+    assertThat(checkFile(other, "log.dirs=" + other, "metadata.log.dir=" + data).out())
+        .startsWith("Cluster c1, node 4");
+    assertThat(checkFile(other, "log.dirs=" + data + ",/none").err())
+        .contains("there is no directory /none");
+    assertThat(names()).isEqualTo(before);
+  }
+
+  @Test
+  void a_stopped_node_whose_directories_are_elsewhere_is_not_to_be_started(@TempDir Path other)
+      throws IOException {
+    ToolRun run = checkFile(other, "log.dirs=/none");
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.err()).contains("nothing listens", "/none").doesNotContain("server-start");
+    assertThat(checkFile(other).err()).contains("/tmp/kafka-logs").doesNotContain("server-start");
+  }
+
   @Test
   void a_running_broker_is_told() throws IOException {
     try (FileChannel file =
@@ -111,6 +167,7 @@ class ImportKafkaTest {
                 data.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = file.lock()) {
       assertThat(lock.isValid()).isTrue();
+      assertThat(checkFile(data, "log.dirs=" + data).err()).contains("nothing listens");
       assertThat(check().err())
           .contains(data + " is in use by a broker: stop it first", "--bootstrap-server");
     }

@@ -36,9 +36,7 @@ public final class ConnectionException extends ClientException {
     String message =
         switch (cause) {
           case ConnectException ignored ->
-              "nothing listens at "
-                  + address
-                  + "; is the broker running? Start it with bin/kafka-server-start.sh";
+              "nothing listens at " + address + "; is the broker running?";
           case UnknownHostException ignored ->
               "the host name '" + address.host() + "' can't be found; is it spelled right?";
           case SocketTimeoutException ignored ->

@@ -83,10 +83,7 @@ class BrokerConnectionTest {
     }
     assertThatThrownBy(() -> ask(address))
         .isInstanceOf(ConnectionException.class)
-        .hasMessage(
-            "nothing listens at "
-                + address
-                + "; is the broker running? Start it with bin/kafka-server-start.sh");
+        .hasMessage("nothing listens at " + address + "; is the broker running?");
   }
 
   @Test
