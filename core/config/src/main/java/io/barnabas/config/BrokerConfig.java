@@ -313,7 +313,7 @@ public final class BrokerConfig {
   }
 
   public ShareConfig shares() {
-    return new ShareConfig(values);
+    return new ShareConfig(values, sets("group.share.delivery.count.limit"));
   }
 
   /** Where the web console listens, empty for none. */

@@ -1,19 +1,38 @@
 package io.barnabas.config;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The broker's settings for share partitions and share coordinators. */
 public final class ShareConfig {
-  private final ConfigValues values;
+  private static final long JOB_BACKOFF_MS = 1_000;
 
-  ShareConfig(ConfigValues values) {
+  private final ConfigValues values;
+  private final boolean setsDeliveryLimit;
+
+  ShareConfig(ConfigValues values, boolean setsDeliveryLimit) {
     this.values = values;
+    this.setsDeliveryLimit = setsDeliveryLimit;
   }
 
   /** Returns a group's effective settings, given its overrides. */
   public ShareGroupConfig ofGroup(Map<String, String> overrides) {
-    return new ShareGroupConfig(values, overrides);
+    return new ShareGroupConfig(values, overrides, false);
+  }
+
+  /**
+   * Returns the effective settings for the client library's {@code queue} call. Its defaults lose
+   * no job, and every explicit setting overrides them.
+   */
+  public ShareGroupConfig ofJobQueue(Map<String, String> overrides) {
+    Map<String, String> all = new HashMap<>(ConfigTable.GROUP.usable(overrides));
+    long backoffMs = Math.min(JOB_BACKOFF_MS, ofGroup(overrides).maxBackoffMs());
+    all.putIfAbsent(ShareGroupConfig.RESET, "earliest");
+    all.putIfAbsent(ShareGroupConfig.BACKOFF, Long.toString(backoffMs));
+    all.putIfAbsent(ShareGroupConfig.COPY, "true");
+    boolean isLimited = setsDeliveryLimit || all.containsKey(ShareGroupConfig.DELIVERY_LIMIT);
+    return new ShareGroupConfig(values, all, !isLimited);
   }
 
   public int maxSessions() {

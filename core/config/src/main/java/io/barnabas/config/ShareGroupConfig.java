@@ -8,16 +8,20 @@ import java.util.concurrent.TimeUnit;
 
 /** The delivery settings of one share group. Stored overrides that are invalid here are ignored. */
 public final class ShareGroupConfig {
-  private static final String RESET = "share.auto.offset.reset";
+  static final String RESET = "share.auto.offset.reset";
   private static final String BY_DURATION = "by_duration:";
-  private static final String BACKOFF = "share.retry.backoff.ms";
+  static final String BACKOFF = "share.retry.backoff.ms";
+  static final String DELIVERY_LIMIT = "share.delivery.count.limit";
+  static final String COPY = "errors.deadletterqueue.copy.record.enable";
   private static final String MAX_BACKOFF = "share.retry.backoff.max.ms";
   private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 
   private final GroupValues bounded;
   private final ConfigValues own;
+  private final boolean keepsFailed;
 
-  ShareGroupConfig(ConfigValues broker, Map<String, String> overrides) {
+  ShareGroupConfig(ConfigValues broker, Map<String, String> overrides, boolean keepsFailed) {
+    this.keepsFailed = keepsFailed;
     this.bounded = new GroupValues(broker, overrides);
     this.own = ConfigValues.parse(ConfigTable.GROUP, ConfigTable.GROUP.usable(overrides)::get);
   }
@@ -27,7 +31,12 @@ public final class ShareGroupConfig {
   }
 
   public int deliveryLimit() {
-    return bounded.intOf("share.delivery.count.limit");
+    return bounded.intOf(DELIVERY_LIMIT);
+  }
+
+  /** Whether records are retried beyond the delivery limit, because no topic would keep them. */
+  public boolean retriesForever() {
+    return keepsFailed && deadLetterTopic().isEmpty();
   }
 
   public int maxLocks() {
@@ -89,7 +98,7 @@ public final class ShareGroupConfig {
   }
 
   public boolean copiesDeadLetters() {
-    return own.booleanOf("errors.deadletterqueue.copy.record.enable");
+    return own.booleanOf(COPY);
   }
 
   /** Checks the rules that {@link ConfigTable} can't express. */

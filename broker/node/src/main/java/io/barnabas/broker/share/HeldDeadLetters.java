@@ -106,7 +106,7 @@ final class HeldDeadLetters implements PartitionListener {
           current.configs().keySet().stream()
               .filter(it -> it.type() == ConfigResource.Type.GROUP)
               .map(ConfigResource::name)
-              .filter(group -> world.settings().apply(group).deadLetters() != null)
+              .filter(group -> world.settings().of(group, false).deadLetters() != null)
               .sorted()
               .toList();
     }

@@ -3,48 +3,56 @@ package io.barnabas.broker.share;
 import io.barnabas.config.ShareConfig;
 import io.barnabas.config.ShareGroupConfig;
 import io.barnabas.coordinator.share.delivery.ShareSettings;
+import io.barnabas.coordinator.share.delivery.ShareWorld;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of share groups, parsed once per image. Confined to one shard. */
-final class ShareGroupSettings implements Function<String, ShareSettings> {
+final class ShareGroupSettings implements ShareWorld.GroupSettings {
+  private record Variants(ShareSettings plain, ShareSettings jobQueue) {}
+
   private final ShareConfig config;
   private final Supplier<ClusterImage> image;
-  private final ShareSettings defaults;
+  private final Variants defaults;
 
   /** Holds only groups with config overrides, so the image bounds its size. */
-  private final Map<String, ShareSettings> parsed = new HashMap<>();
+  private final Map<String, Variants> parsed = new HashMap<>();
 
   private @Nullable ClusterImage parsedFrom;
 
   ShareGroupSettings(ShareConfig config, Supplier<ClusterImage> image) {
     this.config = config;
     this.image = image;
-    this.defaults = of(config.ofGroup(Map.of()));
+    this.defaults = parse(Map.of());
   }
 
   @Override
   @SuppressWarnings("ReferenceEquality") // the image is replaced on change
-  public ShareSettings apply(String groupId) {
+  public ShareSettings of(String groupId, boolean isJobQueue) {
     ClusterImage current = image.get();
     if (current != parsedFrom) {
       parsed.clear();
       parsedFrom = current;
     }
     Map<String, String> own = current.configs(ConfigResource.ofGroup(groupId));
-    return own.isEmpty() ? defaults : parsed.computeIfAbsent(groupId, _ -> of(config.ofGroup(own)));
+    Variants found = own.isEmpty() ? defaults : parsed.computeIfAbsent(groupId, _ -> parse(own));
+    return isJobQueue ? found.jobQueue() : found.plain();
   }
 
-  private static ShareSettings of(ShareGroupConfig group) {
+  private Variants parse(Map<String, String> own) {
+    return new Variants(settingsOf(config.ofGroup(own)), settingsOf(config.ofJobQueue(own)));
+  }
+
+  private static ShareSettings settingsOf(ShareGroupConfig group) {
     return new ShareSettings(
         group.lockDurationMs(),
         group.deliveryLimit(),
+        group.retriesForever(),
         group.maxLocks(),
         group.isReadCommitted(),
         group.allowsRenewal(),

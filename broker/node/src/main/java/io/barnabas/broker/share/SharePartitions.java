@@ -32,8 +32,16 @@ import java.util.function.Supplier;
  * and fail with exceptions that {@link Failure} maps to error codes. Immutable.
  */
 public final class SharePartitions {
-  /** A share partition, with the name that its topic has now. */
-  public record Target(SharePartitionKey key, TopicPartition partition) {}
+  /**
+   * A share partition, with the name that its topic has now.
+   *
+   * @param isJobQueue see {@link SharePartition#serveAsJobQueue}
+   */
+  public record Target(SharePartitionKey key, TopicPartition partition, boolean isJobQueue) {
+    public Target asJobQueue() {
+      return new Target(key, partition, true);
+    }
+  }
 
   /** The second lookup would cost responses of 70 KB a fifth of their rate. */
   private static final int SENT_FROM_LOG_BYTES = 1 << 20;
@@ -74,11 +82,12 @@ public final class SharePartitions {
     }
     return new Target(
         new SharePartitionKey(groupId, topic.id(), wanted.index()),
-        new TopicPartition(topic.name(), wanted.index()));
+        new TopicPartition(topic.name(), wanted.index()),
+        false);
   }
 
   public int lockDurationMs(Shard asker, String groupId) {
-    return on(asker).world().settings().apply(groupId).lockDurationMs();
+    return on(asker).world().settings().of(groupId, false).lockDurationMs();
   }
 
   /** Completes when the acknowledgements are committed. */
@@ -173,6 +182,9 @@ public final class SharePartitions {
 
   private SharePartition open(PartitionLeader leader, Target target, boolean isNewInSession) {
     SharePartition partition = ownerOf(target).open(leader, target.key());
+    if (target.isJobQueue()) {
+      partition.serveAsJobQueue();
+    }
     if (isNewInSession) {
       partition.verify();
     }
@@ -207,9 +219,7 @@ public final class SharePartitions {
 
   CompletionStage<Void> whenAvailable(Shard asker, Target target, Object ticket) {
     return partitions.<Void>ask(
-        asker,
-        target.partition(),
-        leader -> ownerOf(target).open(leader, target.key()).whenAvailable(ticket));
+        asker, target.partition(), leader -> open(leader, target, false).whenAvailable(ticket));
   }
 
   /** Runs an action on a share partition, if it is loaded. */

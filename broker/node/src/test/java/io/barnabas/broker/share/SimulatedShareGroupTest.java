@@ -10,6 +10,7 @@ import io.barnabas.broker.simulated.TransactionalProducer;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.environment.Outbound;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.JobQueueTag;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsResponse;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A whole broker of three shards in virtual time, and members that speak the protocol. */
@@ -45,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimulatedShareGroupTest {
   private static final int PARTITIONS = 4;
   private static final byte ACCEPT = 1;
+  private static final byte RELEASE = 2;
   private static final byte REJECT = 3;
 
   private SimulatedBroker broker = withShards(3);
@@ -218,6 +221,27 @@ class SimulatedShareGroupTest {
     produce(2, 3);
 
     assertThat(new Member("a").join().fetch(300)).containsExactly("2:0-2/1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 5, 0", "true, 8, 127"})
+  void onlyAJobQueueBacksOffAndPassesTheDeliveryLimit(boolean isTagged, int count, int seconds) {
+    produce(0, 1);
+    Member member = new Member("a").join();
+    long beganMs = broker.world().wallMs();
+    List<Long> timesMs = new ArrayList<>();
+    AcknowledgementBatch[] acks = {};
+    while (broker.world().wallMs() - beganMs < 200_000) {
+      ShareFetchRequest request = member.request(10_000, acks);
+      acks = new AcknowledgementBatch[0];
+      if (!deliveries(member.client.ask(2, isTagged ? JobQueueTag.addTo(request) : request))
+          .isEmpty()) {
+        timesMs.add(broker.world().wallMs());
+        acks = new AcknowledgementBatch[] {ack(0, RELEASE)};
+      }
+    }
+    assertThat(timesMs).hasSize(count);
+    assertThat((timesMs.getLast() - timesMs.getFirst()) / 1_000).isEqualTo(seconds);
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.barnabas.client.queue.HeldRecords.Delivery;
 import io.barnabas.client.queue.HeldRecords.Partition;
 import io.barnabas.environment.Outbound;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.JobQueueTag;
 import io.barnabas.protocol.message.ShareFetchRequest;
 import io.barnabas.protocol.message.ShareFetchRequest.AcknowledgementBatch;
 import io.barnabas.protocol.message.ShareFetchRequest.FetchPartition;
@@ -149,7 +150,7 @@ final class ShareSession {
     partitions.addAll(named.keySet());
     request.groupId(member.groupId()).memberId(member.memberId()).topics(topicsOf(named));
     ShareFetchResponse response =
-        broker.ask(request.shareSessionEpoch(epoch), ShareFetchResponse.class);
+        broker.ask(JobQueueTag.addTo(request).shareSessionEpoch(epoch), ShareFetchResponse.class);
     ServerErrorException.check(response.errorCode(), response.errorMessage());
     epoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
     if (response.acquisitionLockTimeoutMs() > 0) {

@@ -19,7 +19,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -58,6 +60,7 @@ class LibraryQueueTest {
       worksOff(process.broker().bootstrapServers());
       waitsForItsTopic(process.broker().bootstrapServers());
       receivesDeletions(process.broker().bootstrapServers());
+      losesNoJobWithoutSettings(process.broker().bootstrapServers());
     }
   }
 
@@ -157,6 +160,26 @@ class LibraryQueueTest {
           .containsExactly(0L, 0L);
       assertThat(admin.describeShareGroups(List.of("jobs")).all().get().get("jobs").members())
           .isEmpty();
+    }
+  }
+
+  /** The jobs precede the first worker, and each fails at first. */
+  private static void losesNoJobWithoutSettings(String servers) {
+    Set<Integer> failed = ConcurrentHashMap.newKeySet();
+    Queue<Integer> handled = new ConcurrentLinkedQueue<>();
+    try (Barnabas barnabas = Barnabas.connect(servers)) {
+      IntStream.range(0, 10).forEach(number -> barnabas.send("plain", null, number));
+      var _ =
+          work(
+              barnabas,
+              "plain",
+              number -> {
+                if (failed.add(number)) {
+                  throw new IOException("as planned");
+                }
+                handled.add(number);
+              });
+      Eventually.holds(() -> handled.size() == 10, () -> handled);
     }
   }
 

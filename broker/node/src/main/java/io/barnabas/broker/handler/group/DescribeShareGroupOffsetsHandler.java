@@ -162,7 +162,7 @@ public record DescribeShareGroupOffsetsHandler(
                 progress(call, partition, state)
                     .thenApply(it -> it.leaderEpoch(state.leaderEpoch())))
         .thenCombine(
-            deliveries(call, new SharePartitions.Target(key, partition)),
+            deliveries(call, new SharePartitions.Target(key, partition, false)),
             (it, fields) -> it.unknownTaggedFields(fields));
   }
 

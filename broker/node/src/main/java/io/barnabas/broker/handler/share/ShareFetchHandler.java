@@ -18,6 +18,7 @@ import io.barnabas.coordinator.share.session.ShareSessions;
 import io.barnabas.coordinator.share.session.ShareSessions.Partition;
 import io.barnabas.environment.Stages;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.protocol.JobQueueTag;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.ShareFetchRequest;
 import io.barnabas.protocol.message.ShareFetchResponse;
@@ -122,7 +123,8 @@ public record ShareFetchHandler(
     List<Target> added = new ArrayList<>();
     for (Partition partition : fetched.all()) {
       try {
-        targets.add(share.resolve(partition));
+        Target target = share.resolve(partition);
+        targets.add(JobQueueTag.isIn(request) ? target.asJobQueue() : target);
         if (fetched.added().contains(partition)) {
           added.add(targets.getLast());
           answer.mention(partition);

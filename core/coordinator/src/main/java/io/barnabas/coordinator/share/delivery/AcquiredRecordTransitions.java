@@ -112,7 +112,7 @@ record AcquiredRecordTransitions(
   }
 
   private void retry(Span span) {
-    if (span.deliveryCount() >= settings.deliveryLimit()) {
+    if (span.deliveryCount() >= settings.deliveryLimit() && !settings.retriesForever()) {
       giveUp(span, Span.State.ARCHIVING);
     } else {
       window.release(span, settings.scheduling().backoffMs(span.deliveryCount()));

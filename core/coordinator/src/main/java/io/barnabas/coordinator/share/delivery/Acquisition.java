@@ -218,7 +218,7 @@ final class Acquisition {
           span.within(span.first(), span.first() + count - 1)
               .locked(
                   demand.memberId(),
-                  span.deliveryCount() + 1,
+                  Math.min(span.deliveryCount() + 1, RecordWindow.FINAL_COUNT - 1),
                   nowMs + settings.lockDurationMs(),
                   cohort);
       window.spans().put(locked);

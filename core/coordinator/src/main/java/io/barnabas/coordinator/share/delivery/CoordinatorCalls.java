@@ -47,6 +47,10 @@ final class CoordinatorCalls {
     return tasks;
   }
 
+  SharePartitionKey key() {
+    return key;
+  }
+
   int stateEpoch() {
     return stateEpoch;
   }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +39,7 @@ final class DeadLetterRelay {
 
   private final ShareWorld world;
   private final SharePartitionKey key;
+  private final Supplier<ShareSettings> currentSettings;
   private final ShareLog source;
   private final RecordWindow window;
   private final ShareCounters counters;
@@ -55,24 +57,26 @@ final class DeadLetterRelay {
 
   DeadLetterRelay(
       ShareWorld world,
-      Tasks tasks,
-      SharePartitionKey key,
+      CoordinatorCalls calls,
+      Supplier<ShareSettings> currentSettings,
       WindowAdmission intake,
       ShareCounters counters,
       Runnable onChange) {
     this.world = world;
-    this.key = key;
+    this.key = calls.key();
+    this.currentSettings = currentSettings;
     this.source = intake.log();
     this.window = intake.window();
     this.counters = counters;
     this.onChange = onChange;
-    this.tasks = tasks;
+    this.tasks = calls.tasks();
     relay = tasks.loop("dead letters", RETRY, this::sendNext);
   }
 
   /** Whether a letter has failed and is still not written. */
   boolean isBlocked() {
-    return window.spans().at(failedOffset) != null;
+    Span failed = window.spans().at(failedOffset);
+    return failed != null && failed.isArchiving();
   }
 
   void run() {
@@ -82,7 +86,10 @@ final class DeadLetterRelay {
   }
 
   private CompletionStage<Long> sendNext() {
-    ShareSettings settings = world.settings().apply(key.groupId());
+    ShareSettings settings = currentSettings.get();
+    if (settings.retriesForever()) {
+      releaseHeld();
+    }
     List<DeadLetterBatch.Letter> letters = lettersFrom(cursor, settings);
     if (letters.isEmpty() && cursor > 0) {
       cursor = 0;
@@ -92,6 +99,16 @@ final class DeadLetterRelay {
     return letters.isEmpty()
         ? CompletableFuture.completedStage(Task.IDLE)
         : send(failures > 0 ? letters.subList(0, 1) : letters, settings);
+  }
+
+  /** Redelivers the records whose dead-letter topic was unset before they reached it. */
+  private void releaseHeld() {
+    List<Span> held =
+        window.spans().all().stream().filter(it -> it.state() == Span.State.ARCHIVING).toList();
+    held.forEach(span -> window.release(span, 0));
+    if (!held.isEmpty()) {
+      world.shard().execute(onChange);
+    }
   }
 
   private List<DeadLetterBatch.Letter> lettersFrom(long from, ShareSettings settings) {

@@ -2,7 +2,6 @@ package io.barnabas.coordinator.share.delivery;
 
 import static io.barnabas.environment.Stages.outcome;
 
-import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareProgress;
 import io.barnabas.environment.DeadlineTimer;
 import io.barnabas.environment.Shard;
@@ -34,21 +33,21 @@ final class LoadedPartition {
    */
   LoadedPartition(
       ShareWorld world,
-      SharePartitionKey key,
+      Supplier<ShareSettings> settings,
       ShareLog log,
       ShareProgress stored,
       CoordinatorCalls calls,
       ShareCounters counters,
       Runnable onSettled) {
     Shard shard = world.shard();
-    this.settings = () -> world.settings().apply(key.groupId());
+    this.settings = settings;
     this.counters = counters;
     this.onSettled = onSettled;
     window = new RecordWindow(shard.clock(), stored, settings.get().scheduling().longestWaitMs());
     intake = new WindowAdmission(window, log, world.memory(), shard.clock());
     acquisitions = new Acquisitions(intake, settings, this::onAcquired);
     writer = new StateWriter(shard, calls, window, this::settle);
-    relay = new DeadLetterRelay(world, calls.tasks(), key, intake, counters, this::settle);
+    relay = new DeadLetterRelay(world, calls, settings, intake, counters, this::settle);
     timer = new DeadlineTimer(shard, this::onTime);
   }
 

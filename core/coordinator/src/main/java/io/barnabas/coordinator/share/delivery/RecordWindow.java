@@ -22,7 +22,7 @@ final class RecordWindow {
   private static final int MAX_OVERSHOOT = 5_000;
 
   /** A delivery count that overrides any earlier stored state of the same offsets. */
-  private static final short FINAL_COUNT = Byte.MAX_VALUE;
+  static final short FINAL_COUNT = Byte.MAX_VALUE;
 
   private final Clock clock;
   private final Spans spans = new Spans();

@@ -38,6 +38,7 @@ public final class SharePartition {
   private final Task nextWake;
   private @Nullable LoadedPartition loaded;
   private int verifications;
+  private boolean isJobQueue;
 
   /** A wait ticket that stays registered between its member's fetches. */
   public interface Waiter {
@@ -64,6 +65,18 @@ public final class SharePartition {
   }
 
   /**
+   * Switches to a job queue's defaults until this instance closes. Other members' fetches do not
+   * switch back, which would archive the jobs that are being retried.
+   */
+  public void serveAsJobQueue() {
+    isJobQueue = true;
+  }
+
+  private ShareSettings settings() {
+    return world.settings().of(key.groupId(), isJobQueue);
+  }
+
+  /**
    * Persists the initial start offset before any delivery, or a failover would choose a new one.
    * Its delivery-complete count is left unknown, to distinguish it from a start offset that was
    * consumed up to or set explicitly.
@@ -87,7 +100,7 @@ public final class SharePartition {
   }
 
   private CompletionStage<Long> firstStartOffset() {
-    return switch (world.settings().apply(key.groupId()).reset()) {
+    return switch (settings().reset()) {
       case ShareSettings.Reset.Earliest _ -> CompletableFuture.completedStage(log.startOffset());
       case ShareSettings.Reset.Latest _ -> CompletableFuture.completedStage(log.endOffset(false));
       case ShareSettings.Reset.ByDuration(long durationMs) ->
@@ -96,7 +109,7 @@ public final class SharePartition {
   }
 
   private void onLoaded(ShareProgress stored) {
-    loaded = new LoadedPartition(world, key, log, stored, calls, counters, this::wake);
+    loaded = new LoadedPartition(world, this::settings, log, stored, calls, counters, this::wake);
     loaded.settle();
   }
 

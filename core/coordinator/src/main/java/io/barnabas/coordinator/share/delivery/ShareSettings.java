@@ -5,12 +5,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The effective delivery settings of one share group.
  *
+ * @param retriesForever whether a record is still redelivered at the delivery limit
  * @param maxLocks the maximum number of in-flight records per partition
  * @param deadLetters null if undeliverable records are simply archived
  */
 public record ShareSettings(
     int lockDurationMs,
     int deliveryLimit,
+    boolean retriesForever,
     int maxLocks,
     boolean isReadCommitted,
     boolean allowsRenewal,

@@ -4,21 +4,29 @@ import io.barnabas.coordinator.share.state.ShareStateStore;
 import io.barnabas.environment.Shard;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 
 /**
  * The dependencies shared by the share partitions of one shard.
  *
- * @param settings looks up a group's current settings
  * @param counters the totals over all these share partitions
  */
 public record ShareWorld(
     Shard shard,
     ShareStateStore store,
     DeadLetterSink deadLetters,
-    Function<String, ShareSettings> settings,
+    GroupSettings settings,
     LockMemory memory,
     ShareCounters counters) {
+
+  /** Looks up a group's current settings. */
+  public interface GroupSettings {
+    /**
+     * Returns the group's explicit settings, and defaults for the rest.
+     *
+     * @param isJobQueue whether the defaults are those of the client library's {@code queue} call
+     */
+    ShareSettings of(String groupId, boolean isJobQueue);
+  }
 
   /** Writes to dead-letter topics. */
   public interface DeadLetterSink {

@@ -52,6 +52,7 @@ final class SharePartitionFixture implements ShareStateStore, ShareCoordinator.H
   ShareSettings.Scheduling scheduling = ShareSettings.Scheduling.NONE;
   ShareSettings.Reset reset = new ShareSettings.Reset.Earliest();
   ShareSettings.@Nullable DeadLetters deadLetterTopic = new ShareSettings.DeadLetters("dlq", true);
+  boolean retriesForever;
   int maxLocks = 100;
   double stateFailures;
   double deadLetterFailures;
@@ -83,7 +84,7 @@ final class SharePartitionFixture implements ShareStateStore, ShareCoordinator.H
               shard,
               this,
               this::appendDeadLetters,
-              _ -> settings(),
+              (_, _) -> settings(),
               memory,
               new ShareCounters(null));
       partition = new SharePartition(parts, KEY, log, () -> partition = null);
@@ -93,7 +94,15 @@ final class SharePartitionFixture implements ShareStateStore, ShareCoordinator.H
 
   private ShareSettings settings() {
     return new ShareSettings(
-        LOCK_MS, DELIVERY_LIMIT, maxLocks, true, true, reset, scheduling, deadLetterTopic);
+        LOCK_MS,
+        DELIVERY_LIMIT,
+        retriesForever,
+        maxLocks,
+        true,
+        true,
+        reset,
+        scheduling,
+        deadLetterTopic);
   }
 
   /** Must be called on the shard. */

@@ -135,6 +135,40 @@ class SharePartitionTest {
     assertThat(seconds).containsExactly(2L, 4L, 7L, 7L);
   }
 
+  /** The stored count of a finished record must still override that of its last failure. */
+  @Test
+  void aJobOutlastsAnyNumberOfFailuresAndStaysDone() {
+    scene.retriesForever = true;
+    scene.scheduling = new Scheduling(1, 1, 0, false, false);
+    produce(1, 2);
+    scene.fetch("a", 2);
+    for (int i = 0; i < 2 * Byte.MAX_VALUE; i++) {
+      scene.acknowledge("a", List.of(0L), RENEW);
+      scene.acknowledge("a", List.of(1L), RELEASE);
+      assertThat(scene.fetch("a", 1)).containsExactly(1L);
+    }
+    scene.acknowledge("a", List.of(1L), ACCEPT);
+    scene.run(scene::changeLeader);
+    assertThat(scene.fetch("b", 2)).isEqualTo(FIRST);
+    assertThat(scene.fetch("b", 2)).isEmpty();
+  }
+
+  @Test
+  void aHeldJobIsRedeliveredIfItsDeadLetterTopicIsUnset() {
+    scene.deadLetterFailures = 1;
+    produce(1, 1);
+    for (int i = 0; i < SharePartitionFixture.DELIVERY_LIMIT; i++) {
+      scene.acknowledge("a", scene.fetch("a", 1), RELEASE);
+    }
+    scene.pass(5_000);
+    assertThat(scene.counts().isBlocked()).isTrue();
+    scene.deadLetterTopic = null;
+    scene.retriesForever = true;
+    scene.pass(10_000);
+    assertThat(scene.fetch("a", 1)).isEqualTo(FIRST);
+    assertThat(scene.counts().isBlocked()).isFalse();
+  }
+
   @Test
   void aDelayCountsFromTheTimestampButNotFromOneInTheFuture() {
     scene.scheduling = new Scheduling(0, 0, 5_000, false, false);
