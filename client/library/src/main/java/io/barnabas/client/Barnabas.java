@@ -286,8 +286,10 @@ public final class Barnabas implements AutoCloseable {
   /**
    * Works on a topic as a queue, in a share group: any number of processes can share one partition.
    * A message is accepted when its handler returns, and released for another delivery when that
-   * throws. The group's settings on the brokers decide where it starts, how often and when it
-   * retries, and where dead letters go. Returns when this is closed, or the thread is interrupted.
+   * throws. A new group starts at the oldest message, and a failed one is retried with a back-off
+   * until it is done or dead-lettered. The group's settings on the brokers override that, and
+   * Apache Kafka applies its own defaults. Returns when this is closed, or the thread is
+   * interrupted.
    *
    * <pre>{@code
    * barnabas.queue("orders", "billing", Order.class, this::charge, 16);
@@ -350,25 +352,30 @@ public final class Barnabas implements AutoCloseable {
 
   /** A producer; close it when it is not needed any more. */
   public <K, V> Producer<K, V> producer(Serializer<? super K> keys, Serializer<? super V> values) {
-    return Producer.open(cluster, settings, keys, values);
+    return Producer.openForApplication(cluster, settings, keys, values);
   }
 
   /**
-   * A consumer, to be closed when it is not needed any more.
+   * A consumer, to be closed when it is not needed any more. Unless {@code auto.offset.reset} is
+   * set, a group without an offset starts at the oldest record.
    *
    * @param groupId of the group that it is to be a member of
    */
   public <K, V> Consumer<K, V> consumer(
       String groupId, Deserializer<? extends K> keys, Deserializer<? extends V> values) {
-    return Consumer.open(cluster, settings.overriddenBy(Map.of("group.id", groupId)), keys, values);
+    ClientProperties all =
+        ClientProperties.of("auto.offset.reset", groupId.isEmpty() ? "latest" : "earliest")
+            .overriddenBy(settings.values())
+            .overriddenBy(Map.of("group.id", groupId));
+    return Consumer.open(cluster, all, keys, values);
   }
 
   /**
    * Ends what {@link #consume} and {@link #queue} do, after the messages that are being dealt with,
    * and closes the connections. {@link Handling#deadline} says how long those may take. Open
-   * producers send what they hold and abort their transactions, unless the brokers acknowledge
-   * nothing for five seconds. Open consumers leave their groups. In a handler or a callback it
-   * returns at once, and the rest follows.
+   * producers send what they hold, for as long as {@code delivery.timeout.ms} allows, and abort
+   * their transactions. Open consumers leave their groups. In a handler or a callback it returns at
+   * once, and the rest follows.
    */
   @Override
   public void close() {

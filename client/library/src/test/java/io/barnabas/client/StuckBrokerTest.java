@@ -101,6 +101,7 @@ class StuckBrokerTest {
     Producer<byte[], byte[]> producer = producer();
     assertThatThrownBy(() -> IntStream.range(0, 100).forEach(_ -> producer.send(record(100_000))))
         .hasMessageContaining("buffer.memory=1000000 has been full");
+    producer.close(Duration.ZERO);
   }
 
   @Test
@@ -112,12 +113,24 @@ class StuckBrokerTest {
     consumer.assign(Map.of(PARTITION, new StartPosition.AtOffset(0)));
     var polled =
         CompletableFuture.supplyAsync(() -> consumer.poll(Duration.ofMillis(Long.MAX_VALUE)));
-    Sent sent = producer().send(record(1));
+    var sent =
+        CompletableFuture.runAsync(() -> barnabas.send("t", null, "v"), Thread::startVirtualThread);
     asked.acquire(2);
     barnabas.close();
-    assertThatThrownBy(sent::await).hasMessageContaining("closed");
+    assertThatThrownBy(sent::join).hasMessageContaining("closed");
     assertThatThrownBy(polled::join).hasMessageContaining("closed");
     assertThatThrownBy(() -> barnabas.send("t", null, "late")).hasMessageContaining("closed");
+  }
+
+  @Test
+  void closing_gives_a_producers_records_their_whole_delivery_timeout() {
+    hangAt(ApiKey.PRODUCE);
+    connect(Map.of("request.timeout.ms", "1000", "delivery.timeout.ms", "6000"));
+    Sent sent = producer().send(record(1));
+
+    barnabas.close();
+
+    assertThatThrownBy(sent::await).hasMessageContaining("in time");
   }
 
   @Test

@@ -48,7 +48,8 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  *
  * <p>What one {@code poll} gave counts as done with the next one, and is then committed every few
- * seconds. With {@code enable.auto.commit=false} you say when, with {@link #commit()}.
+ * seconds. Closing commits it too, but only up to the record at which a loop over it stopped early.
+ * With {@code enable.auto.commit=false} you say when, with {@link #commit()}.
  */
 public final class Consumer<K, V> implements AutoCloseable {
   private static final long LEAVE_WITH_CLIENT_MS = 5_000;
@@ -216,6 +217,7 @@ public final class Consumer<K, V> implements AutoCloseable {
     }
     long endNs = BlockingCalls.after(timeout);
     reader.polled();
+    progress.finishPoll();
     commitIfDue();
     while (true) {
       calls.throwIfWoken();
@@ -224,7 +226,7 @@ public final class Consumer<K, V> implements AutoCloseable {
         for (ConsumerInterceptor<K, V> interceptor : interceptors) {
           records = records.isEmpty() ? records : interceptor.onConsume(records);
         }
-        return records;
+        return progress.polled(records);
       }
 
       if (!goOn(calls.nextStep(reader, endNs))) {

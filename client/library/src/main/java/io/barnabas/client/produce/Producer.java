@@ -54,6 +54,16 @@ public final class Producer<K, V> implements AutoCloseable {
     this.interceptors = interceptors;
   }
 
+  /** Opens a producer whose records nobody may be waiting for when the client closes. */
+  @Internal
+  public static <K, V> Producer<K, V> openForApplication(
+      Cluster cluster,
+      ClientProperties settings,
+      Serializer<? super K> keys,
+      Serializer<? super V> values) {
+    return open(cluster, settings, keys, values, true);
+  }
+
   /**
    * Opens a producer.
    *
@@ -65,6 +75,15 @@ public final class Producer<K, V> implements AutoCloseable {
       ClientProperties settings,
       Serializer<? super K> keys,
       Serializer<? super V> values) {
+    return open(cluster, settings, keys, values, false);
+  }
+
+  private static <K, V> Producer<K, V> open(
+      Cluster cluster,
+      ClientProperties settings,
+      Serializer<? super K> keys,
+      Serializer<? super V> values,
+      boolean isUnattended) {
     cluster.brokers().connections().configure(settings);
     ProducerConfig config = ProducerConfig.from(settings);
     Partitioner partitioner = Partitioner.configured(settings);
@@ -84,7 +103,7 @@ public final class Producer<K, V> implements AutoCloseable {
             cluster.retries(),
             config,
             bound -> ThreadLocalRandom.current().nextInt(bound));
-    ProducerCore core = new ProducerCore(cluster, config, topics, batches);
+    ProducerCore core = new ProducerCore(cluster, config, topics, batches, isUnattended);
     return new Producer<>(core, keys, values, partitioner, List.of());
   }
 

@@ -25,14 +25,27 @@ final class ProducerCore {
   private final Runnable deregister;
   private volatile boolean isClosed;
 
-  ProducerCore(Cluster cluster, ProducerConfig config, Topics topics, BatchProducer batches) {
+  /**
+   * @param isUnattended whether a failed record may go unnoticed, so that a closing client must
+   *     wait out an outage. A transaction's records are aborted anyway.
+   */
+  ProducerCore(
+      Cluster cluster,
+      ProducerConfig config,
+      Topics topics,
+      BatchProducer batches,
+      boolean isUnattended) {
     this.loop = cluster.loop();
     this.config = config;
     this.topics = topics;
     this.batches = batches;
     this.steps = new TransactionSteps(batches.sender());
     this.life = loop.promise();
-    this.deregister = cluster.beforeClose(this::closeWithClient);
+    this.deregister =
+        cluster.beforeClose(
+            isUnattended && config.transactional() == null
+                ? this::closeAfterDelivery
+                : this::closeUnlessStalled);
     Stages.whenDone(life, (ignored2, ignored3) -> end());
   }
 
@@ -69,7 +82,13 @@ final class ProducerCore {
     }
   }
 
-  private void closeWithClient() {
+  private void closeAfterDelivery() {
+    drain();
+    ClientLoop.awaitEnd(life, config.delivery().timeoutMs() + STALLED_AFTER_MS);
+    abandon();
+  }
+
+  private void closeUnlessStalled() {
     drain();
     long sent;
     do {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.client.Barnabas;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class GroupReadingTest {
@@ -127,6 +130,58 @@ class GroupReadingTest {
       consumer.seek(PARTITION, 1);
     }
     assertThat(coordinator.committed()).containsExactly(Map.entry(PARTITION, 1L));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"for", "forEach", "stream"})
+  void closing_does_not_commit_the_rest_of_a_loop_that_threw(String loop) {
+    try (Consumer<String, String> consumer = consumer(Map.of("auto.offset.reset", "earliest"))) {
+      var records = consumer.poll(PATIENCE);
+      assertThatThrownBy(
+              () -> {
+                switch (loop) {
+                  case "forEach" -> records.forEach(it -> handle(it.value()));
+                  case "stream" -> records.stream().map(it -> it.value()).forEach(it -> handle(it));
+                  default -> {
+                    for (var record : records) {
+                      assertThat(records.toString()).contains(record.toString());
+                      handle(record.value());
+                    }
+                  }
+                }
+              })
+          .hasMessage("b");
+    }
+    assertThat(coordinator.committed()).containsExactly(Map.entry(PARTITION, 1L));
+  }
+
+  private static void handle(String value) {
+    if (value.equals("b")) {
+      throw new IllegalStateException(value);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_commit_or_seek_after_an_unfinished_loop_stands(boolean seeks) {
+    try (Consumer<String, String> consumer = consumer(Map.of("auto.offset.reset", "earliest"))) {
+      assertThat(consumer.poll(PATIENCE).stream().findFirst()).isPresent();
+      if (seeks) {
+        consumer.seek(PARTITION, 3);
+      } else {
+        consumer.commit();
+      }
+    }
+    assertThat(coordinator.committed()).containsExactly(Map.entry(PARTITION, 3L));
+  }
+
+  @Test
+  void a_new_group_of_an_application_reads_the_records_that_wait() {
+    try (Barnabas barnabas = Barnabas.connect(broker.address());
+        var consumer = barnabas.consumer("g", Deserializer.string(), Deserializer.string())) {
+      consumer.subscribe(Set.of("t"));
+      assertThat(poll(consumer)).containsExactly("a", "b", "c");
+    }
   }
 
   @Test
