@@ -87,8 +87,15 @@ final class RecordPrinting {
         unprinted.putIfAbsent(record.partition(), record.offset());
       }
     }
+    // This flushes. Nobody knows which records a full disk or a closed pipe has taken.
+    boolean hasFailed = console.out().checkError();
+    if (hasFailed) {
+      records.forEach(record -> unprinted.merge(record.partition(), record.offset(), Math::min));
+    }
     unprinted.forEach(source::seek);
-    console.out().flush();
+    if (hasFailed) {
+      throw new ClientException("can't write to standard output");
+    }
   }
 
   private void print(ConsumerRecord<ByteBuffer, ByteBuffer> record) {

@@ -2,6 +2,8 @@ package io.barnabas.cli.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.cli.Console;
+import io.barnabas.cli.Tool;
 import io.barnabas.cli.ToolRun;
 import io.barnabas.cli.consumer.ConsoleConsumerCommand;
 import io.barnabas.cli.dump.DumpLogCommand;
@@ -11,6 +13,9 @@ import io.barnabas.cli.producer.ConsoleProducerCommand;
 import io.barnabas.cli.topics.TopicsCommand;
 import io.barnabas.cli.verifiable.VerifiableConsumerCommand;
 import io.barnabas.cli.verifiable.VerifiableProducerCommand;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -118,6 +123,23 @@ class ProduceAndConsumeTest {
     assertThat(consume("--topic offsets --timeout-ms 1").out()).isEmpty();
     assertThat(consume("--topic offsets --partition 9 --timeout-ms 1").err())
         .contains("topic 'offsets' has partitions 0 to 0, and no 9");
+  }
+
+  @Test
+  void a_group_keeps_the_records_that_were_not_printed() {
+    create("unprinted", 1);
+    assertSends("12345678\nshort\nlast\n", "--topic unprinted");
+    String reading = "--topic unprinted --group unprinted --from-beginning --timeout-ms 10000";
+    PrintStream closed = new PrintStream(OutputStream.nullOutputStream());
+    closed.close();
+    Console noOutput = new Console(InputStream.nullInputStream(), closed, closed);
+    String[] arguments = (reading + " --bootstrap-server " + broker.server()).split(" ");
+    assertThat(Tool.run(ConsoleConsumerCommand::new, noOutput, arguments)).isEqualTo(1);
+
+    assertThat(consume(reading + " --value-deserializer LongDeserializer").err())
+        .contains("at offset 1 can't be printed");
+
+    assertThat(consume(reading + " --max-messages 2").out()).isEqualTo("short\nlast\n");
   }
 
   @Test
