@@ -283,13 +283,16 @@ class ReplicatedBackupTest {
     ReplicatedTopic topic = withGrace(0);
     topic.start(5);
     topic.produce(3);
-    var only = new CreateTopicsRequest.CreatableReplicaAssignment().brokerIds(List.of(5));
+    var replicas = new CreateTopicsRequest.CreatableReplicaAssignment().brokerIds(List.of(5, 1, 2));
+    var minimum =
+        new CreateTopicsRequest.CreatableTopicConfig().name("min.insync.replicas").value("1");
     var offsets =
         new CreateTopicsRequest.CreatableTopic()
             .name(InternalTopics.OFFSETS)
             .numPartitions(-1)
             .replicationFactor((short) -1)
-            .assignments(List.of(only));
+            .assignments(List.of(replicas))
+            .configs(List.of(minimum));
     topic.cluster.connect(1).ask(7, new CreateTopicsRequest().topics(List.of(offsets)));
     topic.pass(3);
     topic.cluster.bucket().refuse(ObjectStoreException.Reason.UNAVAILABLE, Long.MAX_VALUE);
