@@ -10,7 +10,6 @@ import io.barnabas.protocol.backup.CutResponse.CommitData;
 import io.barnabas.protocol.backup.CutResponse.OutcomeData;
 import io.barnabas.protocol.backup.CutResponse.PieceData;
 import io.barnabas.protocol.backup.CutResponse.SavedLogData;
-import io.barnabas.protocol.backup.RewindRequest;
 import io.barnabas.protocol.message.WriteTxnMarkersRequest;
 import io.barnabas.protocol.message.WriteTxnMarkersResponse;
 import io.barnabas.protocol.primitive.RawTaggedField;
@@ -30,7 +29,7 @@ import java.util.function.Function;
  */
 final class RestorePointProtocol {
   private static final int TAG = 10_000;
-  private static final int REWIND_TAG = 10_001;
+  // 10_001 is the tag of RewindProtocol.
   static final int POINT_TAG = 10_002;
   static final int SHUTDOWN_TAG = 10_003;
   static final int SEED_TAG = 10_004;
@@ -172,15 +171,6 @@ final class RestorePointProtocol {
           data.outcomes().stream().map(Outcome::of).toList(),
           data.commits().stream().map(Commit::of).toList());
     }
-  }
-
-  static WriteTxnMarkersRequest encode(RewindRequest rewind) {
-    return new WriteTxnMarkersRequest().unknownTaggedFields(field(REWIND_TAG, rewind));
-  }
-
-  static Optional<RewindRequest> rewindIn(WriteTxnMarkersRequest request) {
-    return find(
-        request.unknownTaggedFields(), REWIND_TAG, bytes -> RewindRequest.read(bytes, VERSION));
   }
 
   private static SavedLogData logData(SavedLog log) {

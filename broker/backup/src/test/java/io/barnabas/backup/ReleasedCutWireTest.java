@@ -7,6 +7,7 @@ import io.barnabas.backup.RestorePointProtocol.Outcome;
 import io.barnabas.backup.RestorePointProtocol.Request;
 import io.barnabas.backup.RestorePointProtocol.Response;
 import io.barnabas.backup.RestorePointProtocol.Step;
+import io.barnabas.broker.rewind.RewindProtocol;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.backup.RewindRequest;
 import io.barnabas.protocol.message.WriteTxnMarkersRequest;
@@ -94,8 +95,8 @@ class ReleasedCutWireTest {
     var rewind = new RewindRequest().coordinators(2).ends(List.of(end));
     String hex = "00000002000000010000000000000003000000000000000400000005000000060000000000000007";
     var sent = new WriteTxnMarkersRequest().unknownTaggedFields(field(10_001, hex));
-    assertThat(RestorePointProtocol.encode(rewind)).isEqualTo(sent);
-    assertThat(RestorePointProtocol.rewindIn(sent)).contains(rewind);
+    assertThat(RewindProtocol.encode(rewind)).isEqualTo(sent);
+    assertThat(RewindProtocol.requestIn(sent)).contains(rewind);
   }
 
   private static void assertSentAs(Response response, String hex) {

@@ -83,9 +83,6 @@ public final class RemoteShard implements RemoteLogs {
     /** Called while a restored log is being written to disk. */
     default void onDownload() {}
 
-    /** Implements {@link RemoteLogs#rewind}. Completes on the calling shard. */
-    CompletionStage<Void> rewind(Shard asker, LogIdentity log, int leaderEpoch, long endOffset);
-
     /** Sends a request to a partition's leader. Completes on the calling shard. */
     CompletionStage<ReplicaSeedResponse> askForSeed(
         Shard asker, int leader, ReplicaSeedRequest request);
@@ -200,11 +197,6 @@ public final class RemoteShard implements RemoteLogs {
   public CompletionStage<Boolean> readRest(
       PartitionLog local, Function<ByteBuffer, CompletionStage<?>> append) {
     return asDownload(() -> LogDownload.readRest(this, local, append));
-  }
-
-  @Override
-  public CompletionStage<Void> rewind(LogIdentity log, int leaderEpoch, long endOffset) {
-    return host.rewind(shard, log, leaderEpoch, endOffset);
   }
 
   @Override

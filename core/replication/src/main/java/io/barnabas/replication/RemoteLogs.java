@@ -66,13 +66,6 @@ public interface RemoteLogs {
       PartitionLog local, Function<ByteBuffer, CompletionStage<?>> append);
 
   /**
-   * Resets groups and share groups to the end offset, and aborts open transactions that have lost
-   * records. A leader calls this before it reuses later offsets for new records. Fails if any
-   * coordinator cannot comply yet, and is safe to repeat.
-   */
-  CompletionStage<Void> rewind(LogIdentity log, int leaderEpoch, long endOffset);
-
-  /**
    * Prepares the download of a sealed log.
    *
    * @param roomBytes the free space of the log directory

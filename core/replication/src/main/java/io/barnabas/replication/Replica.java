@@ -78,11 +78,15 @@ public final class Replica {
     }
 
     /**
-     * The leader lacks committed records from an offset on. False where the owner replaces the log,
-     * so that it is not to be truncated.
+     * The leader lacks the records from an offset on. False while they are still to be set aside.
      */
-    default boolean mayTruncateCommitted(long offset) {
+    default boolean mayTruncate(PartitionLog log, long offset) {
       return true;
+    }
+
+    /** Whether records are being set aside, so that the follower must not fetch. */
+    default boolean isCopyingTail() {
+      return false;
     }
 
     /** Whether the log's start offset may come from a lost segment, and not from a deletion. */
@@ -344,15 +348,8 @@ public final class Replica {
    */
   CompletionStage<Void> cutTo(long offset) {
     Invariants.checkMayTruncate(role, log);
-    if (Math.max(offset, log.logStartOffset()) < log.highWatermark()) {
-      if (!owner.mayTruncateCommitted(offset)) {
-        return Stages.done();
-      }
-      LOG.warn(
-          "Truncating {} to offset {}, below its high watermark {}: unclean leader election",
-          log.topicPartition(),
-          offset,
-          log.highWatermark());
+    if (!owner.mayTruncate(log, offset)) {
+      return Stages.done();
     }
     if (whole instanceof RemoteLog tiered
         && tiered.isTiered()
@@ -472,6 +469,6 @@ public final class Replica {
   }
 
   boolean isHeldBack() {
-    return heldBack;
+    return heldBack || owner.isCopyingTail();
   }
 }

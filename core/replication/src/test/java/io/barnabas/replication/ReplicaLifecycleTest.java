@@ -321,4 +321,9 @@ class ReplicaLifecycleTest implements ReplicaLifecycle.Host {
 
   @Override
   public void onReplicated(int bytes) {}
+
+  @Override
+  public CompletionStage<Void> rewind(int leaderEpoch, long endOffset) {
+    return Stages.done();
+  }
 }

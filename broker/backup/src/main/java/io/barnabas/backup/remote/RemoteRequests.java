@@ -2,7 +2,6 @@ package io.barnabas.backup.remote;
 
 import io.barnabas.backup.Backup;
 import io.barnabas.backup.PointRequests;
-import io.barnabas.backup.RefillRewinds;
 import io.barnabas.backup.SeedRequests;
 import io.barnabas.broker.handler.DescribeLogDirsHandler;
 import io.barnabas.broker.request.ApiHandler;
@@ -22,11 +21,8 @@ import java.util.concurrent.CompletionStage;
 
 /** Serves the requests about the bucket, which travel in tagged fields of Kafka's APIs. */
 record RemoteRequests(
-    Backup backup,
-    RefillRewinds rewinds,
-    SeedRequests seeds,
-    RemoteMetrics metrics,
-    DescribeLogDirsHandler logDirs) {
+    Backup backup, SeedRequests seeds, RemoteMetrics metrics, DescribeLogDirsHandler logDirs) {
+
   List<RequestHook<?>> hooks() {
     return List.of(
         new RequestHook<>(ApiKey.WRITE_TXN_MARKERS, this::serveBroker),
@@ -42,12 +38,7 @@ record RemoteRequests(
     }
     Optional.of(call.request())
         .filter(it -> it.markers().isEmpty() && call.rights().allowOnCluster())
-        .flatMap(
-            it ->
-                backup
-                    .serve(call.shard(), it)
-                    .or(() -> rewinds.serve(call.shard(), it))
-                    .or(() -> seeds.serve(call.shard(), it)))
+        .flatMap(it -> backup.serve(call.shard(), it).or(() -> seeds.serve(call.shard(), it)))
         .ifPresentOrElse(call::answer, () -> next.handle(call));
   }
 

@@ -1,9 +1,7 @@
 package io.barnabas.backup.remote;
 
-import static java.util.concurrent.CompletableFuture.failedStage;
 
 import io.barnabas.backup.Backup;
-import io.barnabas.backup.RefillRewinds;
 import io.barnabas.backup.SeedRequests;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.cluster.NodeServices;
@@ -32,8 +30,6 @@ import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.RetentionHold;
 import io.barnabas.metadata.image.Tiering;
 import io.barnabas.metadata.image.TopicImage;
-import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.backup.ReplicaSeedRequest;
 import io.barnabas.protocol.backup.ReplicaSeedResponse;
 import io.barnabas.protocol.primitive.Uuid;
@@ -82,13 +78,10 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   private volatile RemoteShard.Settings settings;
 
   /**
-   * Connections to the other brokers, used to coordinate restore points and offset rewinds. Null
-   * until the coordinators exist.
+   * Connections to the other brokers, used to coordinate restore points. Null until the
+   * coordinators exist.
    */
   private @Nullable OtherBrokers others;
-
-  /** Null until the coordinators exist. */
-  private volatile @Nullable RefillRewinds rewinds;
 
   RemoteStorage(BrokerConfig config, OwnedBucket bucket, NodeServices node) {
     this.published = node.image();
@@ -139,10 +132,7 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   public List<RequestHook<?>> attach(BrokerServices broker) {
     others = new OtherBrokers(started, partitions.shards(), toBrokers, published);
     backup.join(broker.transactions(), others);
-    var attached = new RefillRewinds(bucket.currentImage(), broker, others);
-    rewinds = attached;
-    return new RemoteRequests(
-            backup, attached, seeds, metrics, new DescribeLogDirsHandler(broker.logDirs()))
+    return new RemoteRequests(backup, seeds, metrics, new DescribeLogDirsHandler(broker.logDirs()))
         .hooks();
   }
 
@@ -264,19 +254,6 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   @Override
   public void onDownload() {
     pressure.onDownload();
-  }
-
-  @Override
-  public CompletionStage<Void> rewind(
-      Shard asker, LogIdentity log, int leaderEpoch, long endOffset) {
-    if (InternalTopics.contains(log.topicPartition().topic())) {
-      return Stages.done(); // the coordinators would wait for themselves
-    }
-    RefillRewinds attached = rewinds;
-    return attached == null
-        ? failedStage(
-            new RefusedException(ErrorCode.COORDINATOR_NOT_AVAILABLE, "the broker is starting"))
-        : attached.rewind(asker, log, leaderEpoch, endOffset);
   }
 
   @Override

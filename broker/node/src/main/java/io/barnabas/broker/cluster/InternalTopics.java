@@ -33,14 +33,21 @@ public final class InternalTopics {
    */
   public static Map<Integer, Integer> coordinatorsByBroker(
       ClusterImage image, List<String> names, Function<String, RuntimeException> leaderless) {
+    for (String name : names) {
+      if (coordinatorsByBroker(image, List.of(name)).containsKey(PartitionImage.NO_LEADER)) {
+        throw leaderless.apply(name);
+      }
+    }
+    return coordinatorsByBroker(image, names);
+  }
+
+  /** The same, with the partitions that have no leader under {@link PartitionImage#NO_LEADER}. */
+  public static Map<Integer, Integer> coordinatorsByBroker(ClusterImage image, List<String> names) {
     Map<Integer, Integer> coordinators = new TreeMap<>();
     for (String name : names) {
       TopicImage topic = image.topics().find(name);
       if (topic != null) {
         topic.partitions().forEach(it -> coordinators.merge(it.leader(), 1, Integer::sum));
-      }
-      if (coordinators.containsKey(PartitionImage.NO_LEADER)) {
-        throw leaderless.apply(name);
       }
     }
     return coordinators;

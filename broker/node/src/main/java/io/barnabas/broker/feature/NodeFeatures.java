@@ -46,6 +46,11 @@ public final class NodeFeatures implements ProduceRule {
             .toList();
   }
 
+  /** Adds a part that every node has, and that needs the life cycle of a feature. */
+  public void add(NodeFeature builtIn) {
+    all.add(builtIn);
+  }
+
   /** If this throws, the caller must still {@link #close} the features that were created. */
   public void create(List<NodeFeature.Factory> factories, BrokerConfig config, NodeServices node) {
     factories.forEach(factory -> factory.create(config, node).ifPresent(all::add));

@@ -16,6 +16,7 @@ import io.barnabas.broker.feature.NodeFeatures;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.broker.peer.PeerAddresses;
+import io.barnabas.broker.rewind.CoordinatorRewinds;
 import io.barnabas.broker.storage.AbsentDirectories;
 import io.barnabas.broker.storage.DirectoryReports;
 import io.barnabas.broker.storage.GivenPartitions;
@@ -257,9 +258,7 @@ public final class ClusterMember {
 
   private CompletionStage<Void> load(
       Door door, List<NodeFeature.Factory> factories, NodeTransports network) {
-    features.create(
-        factories,
-        config,
+    var node =
         new NodeServices(
             home,
             network,
@@ -268,7 +267,9 @@ public final class ClusterMember {
             image(),
             partitions(),
             logDirWatch(),
-            local::fetchersOn));
+            local::fetchersOn);
+    features.add(new CoordinatorRewinds(config, node));
+    features.create(factories, config, node);
     return KafkaTakeover.of(home, logDirs, config)
         .thenCompose(_ -> openDoor(door))
         .thenCompose(_ -> door.awaitController(controller.open()))
@@ -323,11 +324,11 @@ public final class ClusterMember {
 
   /**
    * Logs that were all closed in order have lost nothing of which consumers would have to hear,
-   * unless one turns out to be gone and is refilled from the bucket.
+   * unless one is gone, or is refilled from the bucket.
    */
   private CompletionStage<Long> beginEpochs() {
-    return (!logDirs.wasCleanShutdown() || config.objectStore().isPresent())
-            && controller instanceof Controller own
+    return controller instanceof Controller own && (!logDirs.wasCleanShutdown() || config.objectStore().isPresent()
+ || !new GivenPartitions(controller.image(), config.nodeId()).areAllIn(logDirs))
         ? own.beginEpochs()
         : CompletableFuture.completedStage(0L);
   }

@@ -398,6 +398,11 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
   }
 
   @Override
+  public CompletionStage<Void> rewind(int leaderEpoch, long endOffset) {
+    return owner.rewind(identity(), leaderEpoch, endOffset);
+  }
+
+  @Override
   public @Nullable RemoteLogs remote() {
     return owner.remote();
   }

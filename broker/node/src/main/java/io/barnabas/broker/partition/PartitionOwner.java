@@ -46,6 +46,8 @@ interface PartitionOwner {
   /** Returns the object that moves the replica's log between directories. */
   PartitionMover mover(Replica replica, PartitionMover.Host host);
 
+  CompletionStage<Void> rewind(LogIdentity log, int leaderEpoch, long endOffset);
+
   ReplicaFaults faults();
 
   ActivePartitions active();

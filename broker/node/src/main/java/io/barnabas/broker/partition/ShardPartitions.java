@@ -74,6 +74,7 @@ public final class ShardPartitions {
 
   private Runnable onLogStartOffset = () -> {};
   private @Nullable RemoteLogs remote;
+  private Rewinds rewinds = (_, _, _, _) -> Stages.done();
 
   /** Those that were here at the close: a checkpoint that is written meanwhile must have them. */
   private final Map<HostedPartition, CompletionStage<ClosedPartition>> closed =
@@ -108,6 +109,10 @@ public final class ShardPartitions {
   /** Partitions that come from now on can use the bucket. */
   public void use(RemoteLogs storage) {
     remote = storage;
+  }
+
+  public void rewindBy(Rewinds coordinators) {
+    rewinds = coordinators;
   }
 
   /** What is to be remembered of the logs here, those too that are being opened or closed. */
@@ -273,6 +278,11 @@ public final class ShardPartitions {
     @Override
     public ActivePartitions active() {
       return active;
+    }
+
+    @Override
+    public CompletionStage<Void> rewind(LogIdentity log, int leaderEpoch, long endOffset) {
+      return rewinds.rewind(shard, log, leaderEpoch, endOffset);
     }
 
     @Override

@@ -41,7 +41,10 @@ public record GivenPartitions(ClusterImage image, int nodeId) {
         .filter(this::contains);
   }
 
-  boolean hasOneReplica(TopicPartition partition) {
+  /** Whether each of the node's replicas has a folder. */
+ public boolean areAllIn(LogDirs logDirs) { return all().allMatch(logDirs::has); }
+
+ boolean hasOneReplica(TopicPartition partition) {
     PartitionImage found = image.topics().findPartition(partition.topic(), partition.partition());
     return found != null && found.replicas().size() == 1;
   }

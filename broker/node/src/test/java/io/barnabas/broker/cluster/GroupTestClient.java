@@ -1,10 +1,16 @@
 package io.barnabas.broker.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.barnabas.protocol.message.FindCoordinatorRequest;
 import io.barnabas.protocol.message.FindCoordinatorResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import io.barnabas.protocol.message.OffsetCommitRequest;
+import io.barnabas.protocol.message.OffsetCommitResponse;
+import io.barnabas.protocol.message.OffsetFetchRequest;
+import io.barnabas.protocol.message.OffsetFetchResponse;
 import io.barnabas.protocol.message.ShareFetchRequest;
 import io.barnabas.protocol.message.ShareFetchResponse;
 import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
@@ -53,5 +59,30 @@ record GroupTestClient(ReplicatedTopic topic) {
             .connect(topic.partition().leader())
             .ask(2, request.maxWaitMs(1_000).maxRecords(100));
     return response.responses().getFirst().partitions().getFirst();
+  }
+
+  void commit(String name, long offset) {
+    var partition = new OffsetCommitRequest.OffsetCommitRequestPartition().committedOffset(offset);
+    var offsets =
+        new OffsetCommitRequest.OffsetCommitRequestTopic()
+            .name(name)
+            .partitions(List.of(partition));
+    OffsetCommitResponse response =
+        topic
+            .cluster
+            .connect(coordinator())
+            .ask(7, new OffsetCommitRequest().groupId(GROUP).topics(List.of(offsets)));
+    assertThat(response.topics().getFirst().partitions().getFirst().errorCode()).isZero();
+  }
+
+  long committed(String name) {
+    var wanted =
+        new OffsetFetchRequest.OffsetFetchRequestTopic().name(name).partitionIndexes(List.of(0));
+    OffsetFetchResponse response =
+        topic
+            .cluster
+            .connect(coordinator())
+            .ask(7, new OffsetFetchRequest().groupId(GROUP).topics(List.of(wanted)));
+    return response.topics().getFirst().partitions().getFirst().committedOffset();
   }
 }

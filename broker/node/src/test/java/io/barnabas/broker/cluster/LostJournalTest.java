@@ -108,8 +108,8 @@ class LostJournalTest {
    * follower can reveal it.
    */
   @ParameterizedTest
-  @CsvSource({"false, 1", "true, 0"})
-  void aFollowerKeepsCommittedRecordsAsideUnlessUncleanElectionsAreAllowed(String unclean, int kept)
+  @ValueSource(strings = {"false", "true"})
+ void aFollowerKeepsCommittedRecordsAside(String unclean)
       throws IOException {
     ReplicatedTopic topic =
         new ReplicatedTopic(Map.of("unclean.leader.election.enable", unclean), Map.of());
@@ -128,7 +128,7 @@ class LostJournalTest {
     topic.start(2, 3);
     topic.assertHealed();
 
-    assertThat(topic.quarantined(2)).hasSize(kept);
+    assertThat(topic.quarantined(2)).hasSize(1);
     for (Path folder : topic.quarantined(2)) {
       assertThat(topic.disk(2).readFully(folder.resolve(FIRST_SEGMENT.getFileName())))
           .isEqualTo(committed);

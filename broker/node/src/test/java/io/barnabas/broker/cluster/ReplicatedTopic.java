@@ -67,12 +67,16 @@ final class ReplicatedTopic {
 
   /** Creates a topic with one partition on brokers 1 to 3. */
   void create(String name, Map<String, String> topicConfigs) {
+    create(name, topicConfigs, List.of(1, 2, 3));
+  }
+
+  void create(String name, Map<String, String> topicConfigs, List<Integer> replicas) {
     CreatableTopic topic =
         new CreatableTopic()
             .name(name)
             .numPartitions(-1)
             .replicationFactor((short) -1)
-            .assignments(List.of(new CreatableReplicaAssignment().brokerIds(List.of(1, 2, 3))))
+            .assignments(List.of(new CreatableReplicaAssignment().brokerIds(replicas)))
             .configs(
                 Stream.concat(
                         Stream.of(Map.entry("retention.ms", "-1")),

@@ -8,32 +8,37 @@ import io.barnabas.log.SegmentPaths;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.folder.FolderOwner;
 import io.barnabas.log.folder.PartitionFolder;
+import io.barnabas.log.segment.BatchScanner;
 import io.barnabas.log.segment.FileCopy;
 import io.barnabas.log.segment.LogFolder;
+import io.barnabas.record.RecordBatch;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Preserves the folder of a log that is being fetched again. The new folder name ends in {@code
- * -stray}, so neither this broker nor Kafka loads it as the partition. Blocking.
+ * Preserves the files of a log that is being fetched again or truncated. The new folder name ends
+ * in {@code -stray}, so neither this broker nor Kafka loads it as the partition. Blocking.
  */
 public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements FileChange {
   private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
   private static final int MAX_TOPIC_CHARS = 200;
 
-  /** Why a log is replaced. */
+  /** Why records are set aside. */
   public enum Reason {
     /** The log is corrupt, and other replicas have its records. */
     CORRUPT,
     /** The log has committed records that the leader lacks. Only the operator deletes it. */
-    DIVERGED
+    DIVERGED,
+    /** As DIVERGED, but the replica can't tell whether the records were committed. */
+    MAYBE_DIVERGED
   }
 
   public Path folder() {
@@ -69,7 +74,9 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
   }
 
   private String prefix() {
-    return nameOf(log.topicPartition()) + "." + reason.name().toLowerCase(Locale.ROOT);
+    return nameOf(log.topicPartition())
+        + "."
+        + reason.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   private static String nameOf(TopicPartition partition) {
@@ -115,19 +122,70 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
 
   /** Keeps a copy of one segment's file, if there is room for it. */
   public void copy(Volume volume, long baseOffset, long roomBytes) throws IOException {
-    try (VolumeFile from =
-        volume.open(new SegmentPaths(log.folder(), baseOffset).log(), Volume.OpenMode.READ)) {
-      if (fits(from.size(), roomBytes)) {
-        volume.createDirectoriesDurably(folder());
-        try (VolumeFile to =
-            volume.open(new SegmentPaths(folder(), baseOffset).log(), Volume.OpenMode.TRUNCATE)) {
-          FileCopy.copy(from, 0, from.size(), to, 0);
-          to.sync();
-        }
-        volume.syncDirectory(folder());
+    Long bytes =
+        volume.exists(log.folder())
+            ? SegmentPatch.logFiles(volume, log.folder()).get(baseOffset)
+            : null;
+    if (bytes != null && fits(bytes, roomBytes)) {
+      volume.createDirectoriesDurably(folder());
+      copyFrom(volume, baseOffset, 0);
+      volume.syncDirectory(folder());
+    }
+  }
+
+  /**
+   * Durably copies a flushed log's batches from an offset on. May use half of the disk reserve, as
+   * the truncation frees as much again.
+   *
+   * @return false if there is too little space; nothing is copied then
+   */
+  public boolean copyTail(Volume volume, long offset) throws IOException {
+    NavigableMap<Long, Long> all = SegmentPatch.logFiles(volume, log.folder());
+    long first = Objects.requireNonNullElse(all.floorKey(offset), offset);
+    long start = all.containsKey(first) ? positionOf(volume, first, offset) : 0;
+    Map<Long, Long> sizes = all.tailMap(first);
+    long bytes = sizes.values().stream().mapToLong(it -> it).sum() - start;
+    if (!fits(bytes, volume.usableBytes(log.directory()))) {
+      return false;
+    }
+    try {
+      volume.createDirectoriesDurably(folder());
+      for (long base : sizes.keySet()) {
+        copyFrom(volume, base, base == first ? start : 0);
       }
-    } catch (NoSuchFileException e) {
-      // The segment file is missing, so there is nothing to copy.
+      volume.syncDirectory(folder());
+    } catch (IOException e) {
+      volume.deleteRecursively(
+          folder()); // the log still has the records, and each retry has a new folder
+      throw e;
+    }
+    return true;
+  }
+
+  /** The position of the batch that holds the offset, or of the first corrupt one before it. */
+  private long positionOf(Volume volume, long baseOffset, long offset) throws IOException {
+    try (VolumeFile file = open(volume, baseOffset)) {
+      BatchScanner scanner = new BatchScanner(file, 0, file.size());
+      long position = 0;
+      for (RecordBatch it = scanner.next();
+          it != null && it.nextOffset() <= offset;
+          it = scanner.next()) {
+        position = scanner.end();
+      }
+      return position;
+    }
+  }
+
+  private VolumeFile open(Volume volume, long baseOffset) throws IOException {
+    return volume.open(new SegmentPaths(log.folder(), baseOffset).log(), Volume.OpenMode.READ);
+  }
+
+  private void copyFrom(Volume volume, long baseOffset, long position) throws IOException {
+    try (VolumeFile from = open(volume, baseOffset);
+        VolumeFile to =
+            volume.open(new SegmentPaths(folder(), baseOffset).log(), Volume.OpenMode.TRUNCATE)) {
+      FileCopy.copy(from, position, from.size(), to, 0);
+      to.sync();
     }
   }
 

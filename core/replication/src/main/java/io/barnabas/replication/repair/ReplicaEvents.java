@@ -32,6 +32,7 @@ final class ReplicaEvents implements Replica.Owner {
   private final LogRepair repair;
   private final SnapshotCheck snapshotCheck;
   private final Host host;
+  private final DivergedTail tail;
 
   ReplicaEvents(
       ReplicaLifecycle life,
@@ -48,6 +49,7 @@ final class ReplicaEvents implements Replica.Owner {
     this.repair = repair;
     this.snapshotCheck = snapshotCheck;
     this.host = host;
+    this.tail = new DivergedTail(life, storage, evidence);
   }
 
   @Override
@@ -144,16 +146,18 @@ final class ReplicaEvents implements Replica.Owner {
   }
 
   @Override
-  public boolean mayTruncateCommitted(long offset) {
-    if (evidence.isLossAccepted()) {
-      return true;
-    }
-    String text =
-        "leader %d lacks the committed offsets %d to %d, though no unclean election was asked for"
-            .formatted(life.assignment().leader(), offset, storage.stored().highWatermark() - 1);
-    noteDamage(new Fault.Diverged(offset, text), null);
+  public boolean mayTruncate(PartitionLog log, long offset) {
+    return tail.mayTruncate(log, offset);
+  }
+
+  @Override
+  public boolean isCopyingTail() {
+    return tail.isCopying();
+  }
+
+  void onDiverged(Fault.Diverged fault) {
+    noteDamage(fault, null);
     life.review();
-    return false;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.barnabas.replication.repair;
 import static io.barnabas.replication.repair.RequestGate.goodbye;
 import static io.barnabas.replication.repair.RequestGate.storageError;
 
+import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
 import io.barnabas.environment.Tasks;
 import io.barnabas.log.DataLoss;
@@ -113,6 +114,12 @@ public final class ReplicaLifecycle {
 
     void onReplicated(int bytes);
 
+    /**
+     * Resets groups and share groups to the end offset, and aborts open transactions that have lost
+     * records, before a leader reuses later offsets. Fails if a coordinator can't comply yet.
+     */
+    CompletionStage<Void> rewind(int leaderEpoch, long endOffset);
+
     /** The remote storage, or null if the broker has no bucket. */
     default @Nullable RemoteLogs remote() {
       return null;
@@ -198,6 +205,10 @@ public final class ReplicaLifecycle {
         identity(), assignment().leaderEpoch(), end.epoch(), end.offset());
   }
 
+  Shard shard() {
+    return world.shard();
+  }
+
   RequestGate requests() {
     return requests;
   }
@@ -254,7 +265,7 @@ public final class ReplicaLifecycle {
   }
 
   private boolean allowsRole() {
-    return verdict().allowsRole() && !restore.awaitsBucket() && !snapshotCheck.blocksLeader();
+    return verdict().allowsRole() && !restore.blocksLeader() && !snapshotCheck.blocksLeader();
   }
 
   /** Reads the state again after each action, which may close the log or start another review. */
@@ -266,7 +277,7 @@ public final class ReplicaLifecycle {
     Verdict verdict = verdict();
     reporter.update(verdict);
     if (storage.replica() != null) {
-      if (restore.awaitsBucket()) {
+      if (restore.blocksLeader()) {
         snapshotCheck.cancel();
       } else if (verdict.allowsRole()) {
         snapshotCheck.startIfDue();
@@ -276,8 +287,8 @@ public final class ReplicaLifecycle {
     reporter.publish();
     replica().ifPresent(failback::cutIfDue);
     if (!isBusy && isSettled()) {
-      if (storage.replica() != null && verdict().allowsRole() && restore.awaitsBucket()) {
-        restore.askBucket();
+      if (storage.replica() != null && verdict().allowsRole() && restore.blocksLeader()) {
+        restore.start();
       }
       repair.carryOut(verdict());
     }

@@ -19,27 +19,34 @@ import io.barnabas.replication.FetchedBatches;
 import io.barnabas.replication.MirrorPartitionMetadata;
 import io.barnabas.replication.RemoteLogs;
 import io.barnabas.replication.Replica;
+import io.barnabas.replication.ReplicaTerms;
 import io.barnabas.replication.ReplicaWorld;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills a replica's folder from the bucket. This happens after a restore, and before a replica that
- * has lost records starts to lead. Confined to one shard.
+ * Prepares a replica that has lost records for leading: fills its folder from the bucket, if there
+ * is one, and rewinds groups to the log's end. Also fills the folder after a restore. Confined to
+ * one shard.
  */
 final class Restore {
   private static final Logger LOG = LoggerFactory.getLogger(Restore.class);
   private static final Backoff RETRY = new Backoff(500, 10_000);
+  private static final Backoff REWIND_RETRY = new Backoff(100, 1_000);
 
   /** How long to wait for the coordinators to rewind groups, if no record is known to be lost. */
   private static final long PATIENCE_NS = 10_000_000_000L;
+
+  /** The same after a known loss, if there is no bucket. */
+  private static final long LONG_PATIENCE_NS = 30_000_000_000L;
 
   private final ReplicaWorld world;
   private final ReplicaLifecycle life;
@@ -56,6 +63,17 @@ final class Restore {
   /** Whether a loss is known. Otherwise the log is suspect only while it is empty. */
   private boolean hasLost;
 
+  /**
+   * Whether an unclean election has made this replica the leader, and groups are not rewound yet.
+   */
+  private boolean isBehind;
+
+  /** The terms before the latest change. */
+  private ReplicaTerms earlier;
+
+  /** When the first rewind to the sealed offset failed. */
+  private OptionalLong rewindFailedNs = OptionalLong.empty();
+
   /** The last leader epoch in which the operator has accepted a loss. */
   private int uncleanEpoch = -1;
 
@@ -68,10 +86,10 @@ final class Restore {
   private boolean isRefilled;
   private @Nullable Task lookup;
   private @Nullable Sealed sealed;
-  private String cause = "checking the bucket";
+  private @Nullable String cause;
 
-  /** The result of sealing the remote log in a leader epoch. */
-  private record Sealed(int epoch, long endOffset, long timeNs) {}
+  /** The offset at which the partition continues in a leader epoch. */
+  private record Sealed(int epoch, long endOffset) {}
 
   Restore(
       ReplicaWorld world,
@@ -84,19 +102,28 @@ final class Restore {
     this.evidence = evidence;
     this.host = host;
     this.world = world;
+    this.earlier = life.terms();
     this.marker = new FolderFlag(storage, "awaits-bucket");
   }
 
   void suspect(DataLoss loss) {
-    if (isKept()) {
-      isSuspect |= loss.isLikely();
-      hasLost |= loss.isLikely();
-      needsFolder |= !loss.isNone() || !isInSync();
-    }
+    isSuspect |= loss.isLikely();
+    hasLost |= loss.isLikely();
+    needsFolder |= !loss.isNone() || !isInSync();
   }
 
   void onTerms() {
     uncleanEpoch = allowsUnclean() ? life.assignment().leaderEpoch() : -1;
+    isBehind = life.isElected() && (isBehind || (allowsUnclean() && !wasEligible()));
+    earlier = life.terms();
+  }
+
+  /** A reassignment can add its new replica to the ISR and elect it in one step. */
+  private boolean wasEligible() {
+    int self = world.brokers().self();
+    return earlier.assignment().isr().contains(self)
+        || earlier.assignment().eligibility().eligible().contains(self)
+        || (earlier.isArriving() && !life.terms().isArriving());
   }
 
   private boolean allowsUnclean() {
@@ -118,14 +145,25 @@ final class Restore {
     return life.assignment().isr().contains(world.brokers().self());
   }
 
-  /** Whether the replica is elected, but must not lead until the bucket has been checked. */
-  boolean awaitsBucket() {
-    return (isSuspect || isRefilled) && life.isElected();
+  /** Whether the replica is elected, but must not lead yet. */
+  boolean blocksLeader() {
+    return (isSuspect || isRefilled || isBehind) && life.isElected();
+  }
+
+  /** An unclean election alone asks for the log as it is. */
+  private boolean needsBucket() {
+    return isKept() && (isSuspect || isRefilled);
   }
 
   Fault fault() {
     return new Fault.Incomplete(
-        DataLoss.likely("the bucket may have records that its log lacks: " + cause));
+        needsBucket()
+            ? DataLoss.likely(
+                "the bucket may have records that its log lacks: "
+                    + Objects.requireNonNullElse(cause, "checking the bucket"))
+            : DataLoss.possible(
+                "its log may lack records that groups have read: "
+                    + Objects.requireNonNullElse(cause, "resetting their offsets")));
   }
 
   void revise(PartitionLog log) {
@@ -138,11 +176,13 @@ final class Restore {
     marker.set(false);
   }
 
-  /** Starts checking the bucket. Called once no peer has more records than the open log. */
-  void askBucket() {
+  /** Called once no peer has more records than the open log. */
+  void start() {
     if (lookup == null) {
       lookup =
-          life.tasks().loop("restore of lost records", RETRY, this::lookUp).mayTake(Long.MAX_VALUE);
+          life.tasks()
+              .loop("restore of lost records", isKept() ? RETRY : REWIND_RETRY, this::lookUp)
+              .mayTake(Long.MAX_VALUE);
     }
     if (!lookup.isActive()) {
       lookup.runIn(0);
@@ -151,7 +191,7 @@ final class Restore {
 
   private CompletionStage<Long> lookUp() {
     PartitionLog log = life.replica().map(Replica::log).orElse(null);
-    if (!awaitsBucket() || log == null) {
+    if (!blocksLeader() || log == null) {
       return completedStage(Task.IDLE);
     }
     int epoch = life.assignment().leaderEpoch();
@@ -167,13 +207,13 @@ final class Restore {
     return seal(log, epoch, isMirror)
         // A mirror needs no rewind, as it fetches the same records at the same offsets.
         .thenCompose(
-            it -> (isMirror || !awaitsBucket() ? Stages.done() : rewind(it)).thenApply(_ -> it))
+            it -> (isMirror || !blocksLeader() ? Stages.done() : rewind(it)).thenApply(_ -> it))
         .thenCompose(it -> appendRest(log, it))
         .thenApply(isComplete -> onAnswer(log, epoch, isComplete));
   }
 
   private boolean mayChange(PartitionLog log, int epoch) {
-    return awaitsBucket()
+    return blocksLeader()
         && epoch == life.assignment().leaderEpoch()
         && evidence.verdict(true).allowsRole()
         && life.isAtRest(log);
@@ -183,13 +223,18 @@ final class Restore {
     if (sealed != null && sealed.epoch() == epoch) {
       return completedStage(sealed);
     }
+    rewindFailedNs = OptionalLong.empty();
+    if (!needsBucket()) {
+      sealed = new Sealed(epoch, log.logEndOffset());
+      return completedStage(sealed);
+    }
     return Objects.requireNonNull(host.remote())
         .seal(life.asLeader(storage.ownEnd()), isMirror)
         .exceptionallyCompose(
             recovery(it -> givesUp(it) ? completedStage(log.logEndOffset()) : failedStage(it)))
         .thenApply(
             endOffset -> {
-              sealed = new Sealed(epoch, endOffset, nowNs());
+              sealed = new Sealed(epoch, endOffset);
               return sealed;
             });
   }
@@ -219,9 +264,7 @@ final class Restore {
               if (failure != null && Stages.causeOf(failure) instanceof LogException.Unavailable) {
                 sealed = null;
               } else if (failure != null && givesUp(failure)) {
-                sealed =
-                    new Sealed(
-                        end.epoch(), log.logEndOffset(), nowNs()); // the retry rewinds groups
+                sealed = new Sealed(end.epoch(), log.logEndOffset()); // the retry rewinds groups
               }
             });
   }
@@ -244,14 +287,14 @@ final class Restore {
 
   /** Rewinds groups before the first write, or they would skip new records below their offsets. */
   private CompletionStage<Void> rewind(Sealed end) {
-    return Objects.requireNonNull(host.remote())
-        .rewind(life.identity(), end.epoch(), end.endOffset())
+    return host.rewind(end.epoch(), end.endOffset())
         .exceptionallyCompose(recovery(failure -> onNoRewind(end, failure)));
   }
 
   private CompletionStage<Void> onNoRewind(Sealed end, Throwable failure) {
-    boolean isOptional = end.endOffset() == 0 || allowsUnclean();
-    if (isOptional && nowNs() - end.timeNs() >= PATIENCE_NS) {
+    rewindFailedNs = OptionalLong.of(rewindFailedNs.orElse(nowNs()));
+    long waitedNs = nowNs() - rewindFailedNs.getAsLong();
+    if (waitedNs >= patienceNs(end)) {
       LOG.error(
           "Partition {} continues at offset {}; groups with higher committed offsets will skip records: {}",
           life.partition(),
@@ -263,11 +306,21 @@ final class Restore {
         "group offsets must first be reset to %d, but %s. unclean.leader.election.enable=true on the topic ends the wait"
             .formatted(end.endOffset(), failure.getMessage());
     // The first attempt often fails only because a coordinator has not seen the election yet.
-    if (nowNs() - end.timeNs() >= PATIENCE_NS) {
+    if (waitedNs >= PATIENCE_NS && needsBucket()) {
       LOG.warn("Partition {} waits: {}", life.partition(), cause);
     }
     life.review();
     return failedStage(failure);
+  }
+
+  private long patienceNs(Sealed end) {
+    if (allowsUnclean()) {
+      return PATIENCE_NS;
+    }
+    if (needsBucket()) {
+      return end.endOffset() == 0 ? PATIENCE_NS : Long.MAX_VALUE;
+    }
+    return hasLost ? LONG_PATIENCE_NS : PATIENCE_NS;
   }
 
   private long nowNs() {
@@ -294,6 +347,8 @@ final class Restore {
     if (!mayChange(log, epoch)) {
       return RETRY.firstMs();
     }
+    isBehind = false;
+    cause = null;
     if (!isComplete) {
       isRefilled = true;
       storage.discard(() -> storage.load(this::refill));
@@ -307,7 +362,8 @@ final class Restore {
   CompletionStage<?> downloadIfDue() {
     RemoteLogs remote = host.remote();
     Path folder = life.identity().folder();
-    return (isKept() ? marker.load() : Stages.done())
+    return marker
+        .load()
         .thenRun(() -> hasLost |= marker.isSet())
         .thenCompose(
             _ -> needsFolder ? storage.onLane(it -> it.exists(folder)) : completedStage(true))

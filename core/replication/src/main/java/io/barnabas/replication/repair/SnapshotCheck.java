@@ -148,8 +148,7 @@ final class SnapshotCheck {
     }
     if (isAhead && state != State.DONE) {
       if (life.replica().filter(it -> it.log().logEndOffset() > end.offset()).isPresent()) {
-        return remote()
-            .rewind(life.identity(), life.assignment().leaderEpoch(), end.offset())
+        return host.rewind(life.assignment().leaderEpoch(), end.offset())
             .thenRun(() -> onDiverged(end));
       }
       life.noteLoss(

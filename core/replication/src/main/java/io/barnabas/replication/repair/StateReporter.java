@@ -86,7 +86,7 @@ final class StateReporter {
     if (storage.replica() == null) {
       return new ReplicaState.Opening();
     }
-    ofLog = restore.awaitsBucket() ? restore.fault() : ofLog;
+    ofLog = restore.blocksLeader() ? restore.fault() : ofLog;
     return ofLog != null ? new ReplicaState.LastCopy(ofLog) : new ReplicaState.Online();
   }
 
