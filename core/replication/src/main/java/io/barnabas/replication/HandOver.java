@@ -117,6 +117,10 @@ public final class HandOver {
     return true;
   }
 
+  long acknowledgedEnd() {
+    return acknowledgedEnd;
+  }
+
   private boolean mayBeReplaced() {
     return isDone
         || (attempt != null && attempt.mayBeReplaced)

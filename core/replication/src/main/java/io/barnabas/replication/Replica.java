@@ -54,6 +54,11 @@ public final class Replica {
 
   private int sentEpoch = LeaderEpoch.UNKNOWN;
 
+  /**
+   * Up to where this replica may have acknowledged records with {@code acks=1}, when it last led.
+   */
+  private long acknowledgedEnd;
+
   /** Hears of the log, and remembers for it. */
   public interface Owner extends LogListener {
     /**
@@ -80,7 +85,7 @@ public final class Replica {
     /**
      * The leader lacks the records from an offset on. False while they are still to be set aside.
      */
-    default boolean mayTruncate(PartitionLog log, long offset) {
+    default boolean mayTruncate(PartitionLog log, long offset, boolean isAcknowledged) {
       return true;
     }
 
@@ -294,6 +299,9 @@ public final class Replica {
   }
 
   private void changeRole() {
+    if (role instanceof PartitionLeader leader) {
+      acknowledgedEnd = leader.handOver().acknowledgedEnd();
+    }
     role.end(
         new RefusedException(
             ErrorCode.NOT_LEADER_OR_FOLLOWER, "there is another leader, or another epoch"));
@@ -348,9 +356,10 @@ public final class Replica {
    */
   CompletionStage<Void> cutTo(long offset) {
     Invariants.checkMayTruncate(role, log);
-    if (!owner.mayTruncate(log, offset)) {
+    if (!owner.mayTruncate(log, offset, offset < acknowledgedEnd)) {
       return Stages.done();
     }
+    acknowledgedEnd = Math.min(acknowledgedEnd, offset);
     if (whole instanceof RemoteLog tiered
         && tiered.isTiered()
         && offset < Math.max(log.logStartOffset(), tiered.promisedStartOffset())) {

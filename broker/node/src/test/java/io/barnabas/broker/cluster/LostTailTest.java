@@ -89,20 +89,40 @@ class LostTailTest {
   }
 
   @Test
+  void aHungLeaderKeepsWhatItHasAcknowledgedAlone() throws IOException {
+    writeUnreplicated();
+    topic.cluster.pause(1, 20 * ReplicatedTopic.SECOND_NS);
+    continueWithoutLeader();
+
+    topic.assertHealed();
+    assertThat(offsetsSetAside(1)).containsExactly(5L);
+  }
+
+  @Test
   void anOrdinaryFailoverSetsNothingAside() throws IOException {
-    topic.produce(5);
-    topic.cluster.link(1, 2).cut();
-    topic.cluster.link(1, 3).cut();
-    topic.cluster.connect(1).ask(9, Topics.request(1, "t", Map.of(0, topic.nextBatch())));
+    writeUnreplicated();
     topic.kill(1);
-    topic.cluster.link(1, 2).heal();
-    topic.cluster.link(1, 3).heal();
-    topic.pass(1);
-    topic.produce(1);
+    continueWithoutLeader();
     topic.start(1);
 
     topic.assertHealed();
     assertThat(topic.quarantined(1)).isEmpty();
+  }
+
+  /** Offset 5 is acknowledged with acks=1. */
+  private void writeUnreplicated() {
+    topic.produce(5);
+    topic.cluster.link(1, 2).cut();
+    topic.cluster.link(1, 3).cut();
+    topic.cluster.connect(1).ask(9, Topics.request(1, "t", Map.of(0, topic.nextBatch())));
+  }
+
+  private void continueWithoutLeader() {
+    topic.cluster.await(() -> topic.partition().leader() != 1);
+    topic.cluster.link(1, 2).heal();
+    topic.cluster.link(1, 3).heal();
+    topic.pass(1);
+    topic.produce(1);
   }
 
   @Test

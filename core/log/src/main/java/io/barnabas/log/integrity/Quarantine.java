@@ -37,7 +37,7 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
     CORRUPT,
     /** The log has committed records that the leader lacks. Only the operator deletes it. */
     DIVERGED,
-    /** As DIVERGED, but the replica can't tell whether the records were committed. */
+    /** As DIVERGED, but the records are not known to be committed. */
     MAYBE_DIVERGED
   }
 

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the records that a follower must truncate, unless they were certainly not committed.
- * Confined to one shard.
+ * Keeps the records that a follower must truncate, if they may have been committed, or if it has
+ * acknowledged them as leader. Confined to one shard.
  */
 final class DivergedTail {
   private static final Logger LOG = LoggerFactory.getLogger(DivergedTail.class);
@@ -40,16 +40,15 @@ final class DivergedTail {
   }
 
   /** If this returns false, the follower's next fetch finds the divergence again. */
-  boolean mayTruncate(PartitionLog log, long offset) {
+  boolean mayTruncate(PartitionLog log, long offset, boolean isAcknowledged) {
     Tail tail = new Tail(Math.max(offset, log.segments().first().baseOffset()), storage.ownEnd());
     boolean isCommitted = Math.max(offset, log.logStartOffset()) < log.highWatermark();
     if (isCommitted && !evidence.isLossAccepted()) {
       replaceLog(offset);
       return false;
     }
-    if (tail.equals(copied)
-        || tail.offset() >= log.logEndOffset()
-        || !(isCommitted || mayFollowUncleanElection(tail))) {
+    boolean isPrecious = isCommitted || isAcknowledged || mayFollowUncleanElection(tail);
+    if (!isPrecious || tail.equals(copied) || tail.offset() >= log.logEndOffset()) {
       copied = null;
       return true;
     }
@@ -83,7 +82,7 @@ final class DivergedTail {
           if (Boolean.TRUE.equals(hasRoom)) {
             copied = tail;
             LOG.warn(
-                "Leader {} lacks the offsets {} to {} of {}, which {} committed. They are kept in {}",
+                "Leader {} lacks the offsets {} to {} of {}, which {} acknowledged. They are kept in {}",
                 life.assignment().leader(),
                 tail.offset(),
                 tail.end().offset() - 1,

@@ -146,8 +146,8 @@ final class ReplicaEvents implements Replica.Owner {
   }
 
   @Override
-  public boolean mayTruncate(PartitionLog log, long offset) {
-    return tail.mayTruncate(log, offset);
+  public boolean mayTruncate(PartitionLog log, long offset, boolean isAcknowledged) {
+    return tail.mayTruncate(log, offset, isAcknowledged);
   }
 
   @Override
