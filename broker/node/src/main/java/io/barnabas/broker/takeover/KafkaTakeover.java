@@ -108,9 +108,7 @@ public final class KafkaTakeover {
     if (!plan.isPossible()) {
       throw new TakeoverRefusedException(plan.refusal(metadataDir));
     }
-    ClusterImage image =
-        new LongerRetention(volume, config, timestampMs)
-            .keptIn(plan.takenOver(), directories.directories());
+    ClusterImage image = new LongerRetention(config).keptIn(plan.takenOver());
     Path kept = plan.log().replace(volume, metadataDir, image, timestampMs);
     tell(plan, kept);
   }

@@ -170,25 +170,12 @@ class KafkaTakeoverTest {
         .toList();
   }
 
-  /** The default was the same for all of them. */
   @Test
-  void anOldRecordBehindAnEmptySegmentKeepsThoseOfOtherTopicsToo() throws IOException {
-    volume.delete(METADATA.resolve("quorum-state"));
+  void aTopicWithoutAnOldRecordIsProtectedToo() throws IOException {
+    volume.replace(new SegmentPaths(DATA.resolve("orders-1"), 0).log(), ByteBuffer.allocate(0));
     broker.start();
-    topics().create("__own", 1);
-    topics().produce("orders", 1, Topics.batch(10));
-    broker.stop();
-    elect(4);
-    Path folder = DATA.resolve("orders-1");
-    ByteBuffer both = volume.readFully(new SegmentPaths(folder, 0).log());
-    volume.replace(new SegmentPaths(folder, 1).log(), both.position(both.limit() / 2).slice());
-    volume.replace(new SegmentPaths(folder, 0).log(), ByteBuffer.allocate(0));
 
-    broker.start();
-    topics().produce("__own", 0, Topics.batch(10));
-    broker.runForMs(600_000);
-
-    assertThat(topics().produce("__own", 0, Topics.batch(10)).logStartOffset()).isZero();
+    assertThat(risks()).singleElement().asString().contains("1 topic keeps all records");
   }
 
   @ParameterizedTest
