@@ -3,6 +3,7 @@ package io.barnabas.cli.front;
 import io.barnabas.broker.cluster.TopicTerms;
 import io.barnabas.broker.storage.OfflineRecovery;
 import io.barnabas.broker.takeover.RollbackPlan;
+import io.barnabas.broker.takeover.ZooKeeperCluster;
 import io.barnabas.cli.storage.InitialControllers;
 import io.barnabas.cli.storage.LogDirectories;
 import io.barnabas.client.ClientException;
@@ -10,6 +11,7 @@ import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.ClusterConfig;
 import io.barnabas.config.StorageConfig;
 import io.barnabas.config.TopicConfig;
+import io.barnabas.config.acl.SchemasClaim;
 import io.barnabas.environment.FileLockedException;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.DataLoss;
@@ -71,8 +73,7 @@ record NodeRollback(Volume volume, BrokerConfig config, PrintStream out) {
     whileLocked(plan.logDirs(), _ -> handOver(plan));
   }
 
-  private void recover(Path logDir, Optional<ClusterImage> known) {
-    ClusterImage image = known.orElseGet(() -> ClusterImage.empty(""));
+  private void recover(Path logDir, ClusterImage image) {
     BrokerConfig effective = EffectiveConfig.of(config, image);
     StorageConfig storage = effective.storage();
     var terms =
@@ -115,6 +116,8 @@ record NodeRollback(Volume volume, BrokerConfig config, PrintStream out) {
       }
       volume.syncDirectory(metadataDir());
       new KafkaBarrier(metadataDir()).liftInMetadataLog(volume);
+    } else if (plan.image().acls().contains(SchemasClaim.ACL)) {
+      new ZooKeeperCluster(volume, config).dropSchemasClaim();
     }
     for (Path logDir : plan.logDirs()) {
       new KafkaBarrier(logDir).lift(volume);

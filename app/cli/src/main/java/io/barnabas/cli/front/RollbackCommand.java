@@ -11,6 +11,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.log.LogException;
 import io.barnabas.metadata.MetadataStoreException;
+import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.takeover.Finding;
@@ -153,15 +154,11 @@ final class RollbackCommand implements Callable<Integer> {
 
   private static List<String> needs(RollbackPlan plan, BrokerConfig config) {
     List<String> needs = new ArrayList<>();
-    plan.forKafka()
-        .map(MetadataCopy::image)
-        .or(plan::image)
-        .map(KnownFeature.METADATA_VERSION::levelIn)
-        .map(MetadataVersion::nameOf)
-        .ifPresent(
-            it ->
-                needs.add(
-                    "Release %s or later, for metadata.version %s".formatted(releaseOf(it), it)));
+    if (config.cluster().zooKeeper().isEmpty()) {
+      ClusterImage image = plan.forKafka().map(MetadataCopy::image).orElse(plan.image());
+      String level = MetadataVersion.nameOf(KnownFeature.METADATA_VERSION.levelIn(image));
+      needs.add("Release %s or later, for metadata.version %s".formatted(releaseOf(level), level));
+    }
     if (config.cluster().isAlone()) {
       int id = plan.owner().nodeId();
       needs.add(

@@ -11,6 +11,9 @@ import io.barnabas.cli.endtoend.TestBroker;
 import io.barnabas.cli.producer.ConsoleProducerCommand;
 import io.barnabas.cli.storage.ServerConfigFile;
 import io.barnabas.cli.topics.TopicsCommand;
+import io.barnabas.client.ClientConfig;
+import io.barnabas.client.Cluster;
+import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.real.NioVolume;
@@ -20,6 +23,8 @@ import io.barnabas.log.partition.LocalTier;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.takeover.KafkaImage;
 import io.barnabas.metadata.takeover.MetadataCopy;
+import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
+import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
 import io.barnabas.quorum.InitialVoters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command without a Kafka; the conformance tests start one on its result. */
 class NodeRollbackTest {
@@ -249,6 +255,35 @@ class NodeRollbackTest {
         ToolRun.of(BarnabasCommand::create, "import-kafka", "--check", data.toString()).out();
     assertThat(report).contains("To take it over");
     assertThat(report.contains("group.coordinator.rebalance.protocols")).isEqualTo(isAdvised);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"orders", "missing"})
+  void afterAShareGroupKafka40IsRefused(String subscribed) throws IOException {
+    var join =
+        new ShareGroupHeartbeatRequest()
+            .groupId("jobs")
+            .memberId("m")
+            .subscribedTopicNames(List.of(subscribed));
+    live(
+        it -> {
+          try (Cluster cluster = new Cluster(ClientConfig.of(it.server(), "test"))) {
+            var coordinator = cluster.coordinator(Coordinator.Kind.GROUP, "jobs");
+            cluster.repeat(
+                () ->
+                    coordinator.askChecked(
+                        join,
+                        ShareGroupHeartbeatResponse.class,
+                        ShareGroupHeartbeatResponse::errorCode));
+          }
+        });
+
+    assertRefused("--release-version 4.1", "--release-version", "4.0");
+    assertThat(rollBack("--dry-run", "--release-version", "3.9").out())
+        .contains("Skip that release", "Steps:");
+    assertThat(rollBack("--release-version", "4.1").out())
+        .contains("can start")
+        .doesNotContain("4.0");
   }
 
   @Test

@@ -35,10 +35,6 @@ import org.slf4j.LoggerFactory;
 final class BrokerIdentity {
   private static final Logger log = LoggerFactory.getLogger(BrokerIdentity.class);
 
-  /** Tells our registrations from Apache Kafka's, whose crash may take the ends of logs. */
-  private static final FeatureRange JOURNAL =
-      new FeatureRange("barnabas.journal", (short) 0, (short) 1);
-
   private static final String LACKS_FEATURE =
       ". The cluster uses something that this node lacks: a later feature level needs a newer"
           + " release, tiered topics need remote.storage.url, and mirror links need barnabas-broker"
@@ -133,7 +129,8 @@ final class BrokerIdentity {
     return lastRun != null
             && hasDisksOf(lastRun)
             && logDirs.losses().isEmpty()
-            && (wasClosedInOrder() || (lastRun.features().contains(JOURNAL) && isAllJournaled()))
+            && (wasClosedInOrder()
+                || (lastRun.features().contains(FeatureRange.journal()) && isAllJournaled()))
         ? lastRun.epoch()
         : -1;
   }
@@ -181,7 +178,11 @@ final class BrokerIdentity {
   private List<Feature> features() {
     return Stream.of(
             FeatureRange.ofThisRelease(),
-            List.of(OlderNodes.RELEASE, JOURNAL, ClusterState.FEATURE, FeatureRange.groupAcls()),
+            List.of(
+                OlderNodes.RELEASE,
+                FeatureRange.journal(),
+                ClusterState.FEATURE,
+                FeatureRange.groupAcls()),
             optionalFeatures,
             diskFeatures,
             logDirs.directories().stream().anyMatch(LogDirectory::ignoresCase)

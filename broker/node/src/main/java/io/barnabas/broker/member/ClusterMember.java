@@ -27,6 +27,7 @@ import io.barnabas.broker.storage.NodeFolders;
 import io.barnabas.broker.storage.SlowDisks;
 import io.barnabas.broker.storage.StrayLogs;
 import io.barnabas.broker.takeover.KafkaTakeover;
+import io.barnabas.broker.takeover.SchemasClaimRelease;
 import io.barnabas.broker.takeover.TieredTopics;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.ClusterConfig;
@@ -269,6 +270,7 @@ public final class ClusterMember {
             logDirWatch(),
             local::fetchersOn);
     features.add(new CoordinatorRewinds(config, node));
+    features.add(new SchemasClaimRelease(node));
     features.create(factories, config, node);
     return KafkaTakeover.of(home, logDirs, config)
         .thenCompose(_ -> openDoor(door))
@@ -327,8 +329,10 @@ public final class ClusterMember {
    * unless one is gone, or is refilled from the bucket.
    */
   private CompletionStage<Long> beginEpochs() {
-    return controller instanceof Controller own && (!logDirs.wasCleanShutdown() || config.objectStore().isPresent()
- || !new GivenPartitions(controller.image(), config.nodeId()).areAllIn(logDirs))
+    return controller instanceof Controller own
+            && (!logDirs.wasCleanShutdown()
+                || config.objectStore().isPresent()
+                || !new GivenPartitions(controller.image(), config.nodeId()).areAllIn(logDirs))
         ? own.beginEpochs()
         : CompletableFuture.completedStage(0L);
   }

@@ -7,6 +7,7 @@ import io.barnabas.broker.member.ClusterMember;
 import io.barnabas.broker.quota.ClientQuotas;
 import io.barnabas.broker.quota.Usage;
 import io.barnabas.broker.request.ApiTable;
+import io.barnabas.broker.takeover.SchemasClaimRelease;
 import io.barnabas.client.Cluster;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.Listener;
@@ -144,7 +145,8 @@ public final class HttpAccess implements ListenerAccess {
     return started.schemaRegistry().isPresent()
         && authorizer.isPresent()
         && network.plugins().authorizer().isEmpty()
-        && !member.image().get().acls().contains(SchemasClaim.ACL);
+        && !member.image().get().acls().contains(SchemasClaim.ACL)
+        && !SchemasClaimRelease.hasKafkaBroker(member.image().get());
   }
 
   @Override

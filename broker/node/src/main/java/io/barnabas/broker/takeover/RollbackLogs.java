@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -63,6 +62,13 @@ final class RollbackLogs {
     return volume.list(directory).stream().anyMatch(it -> it.name().endsWith(Journal.FILE_SUFFIX));
   }
 
+  List<Path> foldersOf(String topic) {
+    return logs.entrySet().stream()
+        .filter(it -> it.getKey().topic().equals(topic))
+        .flatMap(it -> it.getValue().stream())
+        .toList();
+  }
+
   List<Path> unfinishedMoves() {
     return List.copyOf(copies.keySet());
   }
@@ -70,7 +76,7 @@ final class RollbackLogs {
   /**
    * @param hasKafkaRun whether Kafka was started after the last run of ours
    */
-  List<Finding> review(Optional<ClusterImage> image, boolean hasKafkaRun) throws IOException {
+  List<Finding> review(ClusterImage image, boolean hasKafkaRun) throws IOException {
     List<Finding> findings = new ArrayList<>();
     for (DirectorySummary it : directories) {
       if (hasKafkaRun && hasJournal(it.path()) && !new KafkaBarrier(it.path()).exists(volume)) {
@@ -90,9 +96,7 @@ final class RollbackLogs {
         unfinished.add(log.getKey().toString());
       }
       if (files.contains(LocalTier.CHECKPOINT_FILE)
-          && image
-              .filter(it -> Tiering.isEnabled(it.configs(ConfigResource.ofTopic(topic))))
-              .isEmpty()) {
+          && !Tiering.isEnabled(image.configs(ConfigResource.ofTopic(topic)))) {
         downloading.add(topic);
       }
     }

@@ -6,6 +6,7 @@ import io.barnabas.log.directory.DirectorySummary;
 import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.folder.MetaProperties;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.CoordinatorTopics;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.store.KafkaMetadataLog;
@@ -27,7 +28,7 @@ import java.util.stream.Collectors;
 /**
  * Describes what a stopped node needs before Apache Kafka can start on its directories.
  *
- * @param image the node's metadata; empty with ZooKeeper
+ * @param image the cluster's metadata
  * @param unclean the log directories whose journal has to be written into the segments
  * @param unfinishedMoves copies of partitions that were being moved between log directories
  * @param forKafka the metadata log to write, unless Kafka can use the present one
@@ -35,7 +36,7 @@ import java.util.stream.Collectors;
 public record RollbackPlan(
     MetaProperties owner,
     List<Path> logDirs,
-    Optional<ClusterImage> image,
+    ClusterImage image,
     List<Path> unclean,
     List<Path> unfinishedMoves,
     Optional<MetadataCopy> forKafka,
@@ -55,7 +56,7 @@ public record RollbackPlan(
     RollbackLogs logs = new RollbackLogs(volume, directories.directories());
     List<Finding> findings = new ArrayList<>();
     MetaProperties owner = directories.directories().getFirst().metaProperties().orElseThrow();
-    Optional<ClusterImage> image = Optional.empty();
+    ClusterImage image;
     Optional<MetadataCopy> forKafka = Optional.empty();
     boolean hasKafkaRun = directories.haveLostIds();
     if (config.cluster().zooKeeper().isEmpty()) {
@@ -83,11 +84,17 @@ public record RollbackPlan(
                 "The cluster has metadata.version %s, which Kafka %s can't read. Use a newer Kafka"
                     .formatted(MetadataVersion.nameOf(found.metadataVersion()), release.get())));
       }
-      image = Optional.of(found.image());
-      findings.addAll(RollbackReview.of(found.image(), levels));
+      image = found.image();
+      findings.addAll(RollbackReview.of(image, levels));
+      new ShareGroupTraces(volume, image, logs.foldersOf(CoordinatorTopics.OFFSETS))
+          .review(levels)
+          .ifPresent(findings::add);
       if (isSingle && (isOurs || directories.haveBarrier(volume))) {
         findings.addAll(logs.compareWith(found.image()));
       }
+    } else {
+      image = new ZooKeeperCluster(volume, config).image();
+      findings.addAll(RollbackReview.of(image, image.features()));
     }
     findings.addAll(logs.review(image, hasKafkaRun));
     return new RollbackPlan(

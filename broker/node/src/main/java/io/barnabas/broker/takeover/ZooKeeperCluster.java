@@ -4,12 +4,15 @@ import io.barnabas.broker.storage.DirectoryOwner;
 import io.barnabas.broker.storage.ForeignDirectoryException;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.ZooKeeperSettings;
+import io.barnabas.config.acl.SchemasClaim;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.folder.MetaProperties;
+import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.takeover.Finding;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.zookeeper.Admission;
 import io.barnabas.zookeeper.Survey;
+import io.barnabas.zookeeper.layout.ClusterZnodes;
 import io.barnabas.zookeeper.session.Znodes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,6 +88,20 @@ public final class ZooKeeperCluster {
           }
         });
     return found;
+  }
+
+  /** Reads the metadata of a cluster whose directories this node has. Blocking. */
+  ClusterImage image() {
+    try (Znodes znodes = Znodes.visit(settings)) {
+      return Survey.of(znodes, existingId(znodes).orElseThrow(), config).image();
+    }
+  }
+
+  /** Kafka would list the claim, and older clients fail on its resource type. Blocking. */
+  public void dropSchemasClaim() {
+    try (Znodes znodes = Znodes.visit(settings)) {
+      ClusterZnodes.deleteAcls(znodes, SchemasClaim.ACL.resource());
+    }
   }
 
   /** A directory without an id was Kafka's until now. */

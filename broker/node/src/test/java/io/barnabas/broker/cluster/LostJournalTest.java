@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that a replica with a lost or corrupt journal neither leads nor makes other replicas
@@ -109,8 +109,7 @@ class LostJournalTest {
    */
   @ParameterizedTest
   @ValueSource(strings = {"false", "true"})
- void aFollowerKeepsCommittedRecordsAside(String unclean)
-      throws IOException {
+  void aFollowerKeepsCommittedRecordsAside(String unclean) throws IOException {
     ReplicatedTopic topic =
         new ReplicatedTopic(Map.of("unclean.leader.election.enable", unclean), Map.of());
     topic.produce(20);

@@ -38,7 +38,7 @@ record AclZnodes(Mirror mirror) {
     return (isPrefix ? EXTENDED + "/prefixed" : LITERAL) + "/" + spelled(type);
   }
 
-  private static String path(ResourcePattern resource) {
+  static String path(ResourcePattern resource) {
     return folder(resource.type(), resource.isPrefix()) + "/" + resource.name();
   }
 

@@ -2,6 +2,7 @@ package io.barnabas.zookeeper.layout;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.config.acl.ResourcePattern;
 import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
@@ -13,6 +14,7 @@ import io.barnabas.metadata.image.TopicsImage;
 import io.barnabas.metadata.store.MetadataRecordCodec;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;
+import io.barnabas.zookeeper.session.Change;
 import io.barnabas.zookeeper.session.Znodes;
 import java.nio.ByteBuffer;
 import java.util.Base64;
@@ -194,5 +196,11 @@ public final class ClusterZnodes {
 
   private static Message decode(String text) {
     return MetadataRecordCodec.decode(ByteBuffer.wrap(Base64.getDecoder().decode(text)));
+  }
+
+  /** Deletes all ACLs of one resource, while no controller runs. Blocking. */
+  public static void deleteAcls(Znodes znodes, ResourcePattern resource) {
+    String path = AclZnodes.path(resource);
+    znodes.read(path).ifPresent(it -> znodes.write(List.of(new Change.Delete(path, it.version()))));
   }
 }

@@ -10,8 +10,8 @@ import io.barnabas.protocol.SchemasTopic;
  */
 public final class SchemasClaim {
   /**
-   * The claim is an ACL that allows nothing. So every node has it, only an administrator can delete
-   * it, and Kafka keeps it. On the topic itself it would end allow.everyone.if.no.acl.found there.
+   * The claim is an ACL that allows nothing. So every node has it, and only an administrator can
+   * delete it. On the topic itself it would end allow.everyone.if.no.acl.found there.
    */
   public static final Acl ACL =
       new Acl(

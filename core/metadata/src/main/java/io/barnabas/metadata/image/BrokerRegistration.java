@@ -89,6 +89,11 @@ public final class BrokerRegistration {
         .toList();
   }
 
+  /** With ZooKeeper, where Kafka can't join, registrations have no features. */
+  public boolean runsKafka() {
+    return !record.features().isEmpty() && !features().contains(FeatureRange.journal());
+  }
+
   /** Whether a replica's folder is known, and is none of those that work. */
   public boolean lacksDirectory(Uuid id) {
     return !logDirs().isEmpty()

@@ -32,6 +32,11 @@ public record FeatureRange(String name, short lowest, short highest) {
     return new FeatureRange("barnabas.group.acls", (short) 0, (short) 1);
   }
 
+  /** Tells our registrations from Apache Kafka's, whose crash may take the ends of logs. */
+  public static FeatureRange journal() {
+    return new FeatureRange("barnabas.journal", (short) 0, (short) 1);
+  }
+
   public static FeatureRange schemaValidation() {
     return new FeatureRange("barnabas.schema.validation", (short) 0, (short) 1);
   }

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.takeover;
 
+import io.barnabas.config.acl.SchemasClaim;
 import io.barnabas.metadata.controller.RecordTransactions;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
@@ -15,6 +16,7 @@ import io.barnabas.protocol.metadata.DelegationTokenRecord;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
 import io.barnabas.protocol.metadata.PartitionRecord;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;
+import io.barnabas.protocol.metadata.RemoveAccessControlEntryRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
 import io.barnabas.protocol.metadata.UserScramCredentialRecord;
 import java.util.List;
@@ -63,6 +65,14 @@ public final class KafkaImage {
             .map(it -> new FeatureLevelRecord().name(it.getKey()).featureLevel(it.getValue()))
             .toList();
     ImageDelta delta = carriedOver(own, nodeId, features, RollbackReview.hasGroupConfigs(levels));
+    own.acls()
+        .byId()
+        .forEach(
+            (id, acl) -> {
+              if (acl.equals(SchemasClaim.ACL)) {
+                delta.replay(new RemoveAccessControlEntryRecord().id(id));
+              }
+            });
     delta.replay(new ProducerIdsRecord().brokerId(-1).nextProducerId(own.nextProducerId()));
     return delta.applyUpTo(own.offset());
   }

@@ -3,6 +3,7 @@ package io.barnabas.metadata.takeover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.config.acl.Acls;
+import io.barnabas.config.acl.SchemasClaim;
 import io.barnabas.config.quota.Quotas;
 import io.barnabas.metadata.Simulation;
 import io.barnabas.metadata.image.ClusterImage;
@@ -29,6 +30,7 @@ import io.barnabas.protocol.metadata.TopicRecord;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class KafkaImageTest {
@@ -94,6 +96,13 @@ class KafkaImageTest {
     assertThat(after.leaderEpoch()).isEqualTo(before.leaderEpoch() + 1);
     assertThat(after.partitionEpoch()).isEqualTo(before.partitionEpoch() + 1);
     assertThat(after.replicaSet().directories()).containsExactly(new Uuid(8, 8));
+  }
+
+  @Test
+  void aRollbackDropsTheRegistrysClaim() throws IOException {
+    ClusterImage own = read(SchemasClaim.ACL.toRecord(ORDERS));
+
+    assertThat(KafkaImage.rolledBack(own, NODE, Map.of()).acls().byId()).isEmpty();
   }
 
   @Test

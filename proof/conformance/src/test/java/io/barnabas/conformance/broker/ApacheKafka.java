@@ -9,18 +9,25 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Apache Kafka, broker and controller in one process unless the settings name its roles, so that a
  * scenario can be shown to be true of it.
  *
  * @param jars the folder of its jars
+ * @param libraries a folder of another release's jars, of which all but Kafka's own are used
  */
-record ApacheKafka(Path jars) implements Make {
+record ApacheKafka(Path jars, Path libraries) implements Make {
   private static final String CLUSTER_ID = "4L6g3nShT-eMCtK--X86sw";
   private static final String PROTOCOLS = "listener.security.protocol.map";
   private static final Path LOGGING = Path.of("target", "kafka-servers", "logging", "*");
   private static final String HEAP = "-Xmx512m";
+
+  ApacheKafka(Path jars) {
+    this(jars, jars);
+  }
 
   @Override
   public List<String> prepare(BrokerSettings settings, String java, List<String> commonOptions)
@@ -91,7 +98,13 @@ record ApacheKafka(Path jars) implements Make {
     return classPath() + (plugins == null ? "" : File.pathSeparator + plugins);
   }
 
-  private String classPath() {
-    return jars.resolve("*") + File.pathSeparator + LOGGING;
+  private String classPath() throws IOException {
+    try (Stream<Path> files = libraries.equals(jars) ? Stream.empty() : Files.list(libraries)) {
+      return Stream.concat(
+              Stream.of(jars.resolve("*"), LOGGING),
+              files.filter(it -> !it.getFileName().toString().startsWith("kafka")).sorted())
+          .map(Path::toString)
+          .collect(Collectors.joining(File.pathSeparator));
+    }
   }
 }
