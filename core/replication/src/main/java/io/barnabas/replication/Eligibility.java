@@ -9,11 +9,16 @@ import java.util.List;
  * @param suspended replicas whose disks are full or have failed
  * @param lost replicas whose logs are corrupt or incomplete
  * @param allowsUnclean whether the operator accepts a leader that lacks committed records
+ * @param uncleanEpoch no unclean election is known in a later leader epoch; -1 if none is known
  */
 public record Eligibility(
-    List<Integer> eligible, List<Integer> suspended, List<Integer> lost, boolean allowsUnclean) {
+    List<Integer> eligible,
+    List<Integer> suspended,
+    List<Integer> lost,
+    boolean allowsUnclean,
+    int uncleanEpoch) {
   public static final Eligibility IN_SYNC_ONLY =
-      new Eligibility(List.of(), List.of(), List.of(), false);
+      new Eligibility(List.of(), List.of(), List.of(), false, -1);
 
   public boolean isOffline(int replica) {
     return suspended.contains(replica) || lost.contains(replica);

@@ -46,7 +46,7 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
           1,
           List.of(1, 2),
           List.of(2),
-          new Eligibility(List.of(), List.of(), List.of(1), false));
+          new Eligibility(List.of(), List.of(), List.of(1), false, -1));
 
   final SimulatedWorld world = new SimulatedWorld(1);
   final SimulatedProcess process = world.start(world.newVolume(DATA), 1);

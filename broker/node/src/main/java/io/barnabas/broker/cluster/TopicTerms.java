@@ -60,7 +60,11 @@ public record TopicTerms(
 
   /** The terms of one partition on a broker. */
   public ReplicaTerms on(
-      int number, PartitionImage partition, @Nullable PartitionImage before, int broker) {
+      int number,
+      PartitionImage partition,
+      @Nullable PartitionImage before,
+      int broker,
+      int uncleanEpoch) {
     Assignment assignment =
         new Assignment(
             partition.leader(),
@@ -68,7 +72,7 @@ public record TopicTerms(
             partition.partitionEpoch(),
             partition.replicas(),
             partition.isr(),
-            eligibility(partition, before));
+            eligibility(partition, before, uncleanEpoch));
     String replica = number + ":" + broker;
     return new ReplicaTerms(
         assignment,
@@ -79,13 +83,15 @@ public record TopicTerms(
         partition.replicaSet().adding().contains(broker));
   }
 
-  private Eligibility eligibility(PartitionImage partition, @Nullable PartitionImage before) {
+  private Eligibility eligibility(
+      PartitionImage partition, @Nullable PartitionImage before, int uncleanEpoch) {
     ReplicaSet replicas = partition.replicaSet();
     return new Eligibility(
         replicas.eligibleLeaders(),
         replicas.in(ReplicaSet.SUSPENDED_DIRECTORY),
         replicas.in(ReplicaSet.LOST_DIRECTORY),
-        allowsUnclean || (before != null && isUncleanOnRequest(before, partition)));
+        allowsUnclean || (before != null && isUncleanOnRequest(before, partition)),
+        uncleanEpoch);
   }
 
   /** Unasked, the controller elects only the last known leader uncleanly. */

@@ -21,6 +21,7 @@ import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicDelta;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.image.UncleanElections;
 import io.barnabas.replication.ReplicaTerms;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -237,7 +238,15 @@ final class PartitionUpdates implements ImageListener {
   private ReplicaTerms terms(
       ClusterImage image, TopicImage topic, int partition, @Nullable PartitionImage before) {
     PartitionImage state = topic.partitions().get(partition);
-    ReplicaTerms terms = settings.announce(image, topic).on(partition, state, before, nodeId);
+    ReplicaTerms terms =
+        settings
+            .announce(image, topic)
+            .on(
+                partition,
+                state,
+                before,
+                nodeId,
+                UncleanElections.highestEpoch(image, topic.name()));
     TopicPartition name = new TopicPartition(topic.name(), partition);
     if (!hasEnteredService && state.leader() == nodeId && state.replicas().size() > 1) {
       inherited.add(name);

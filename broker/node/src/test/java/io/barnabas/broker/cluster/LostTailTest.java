@@ -119,9 +119,9 @@ class LostTailTest {
 
   private void continueWithoutLeader() {
     topic.cluster.await(() -> topic.partition().leader() != 1);
+    topic.pass(1);
     topic.cluster.link(1, 2).heal();
     topic.cluster.link(1, 3).heal();
-    topic.pass(1);
     topic.produce(1);
   }
 

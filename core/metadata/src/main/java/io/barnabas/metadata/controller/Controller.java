@@ -19,6 +19,7 @@ import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataReplayException;
 import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.image.SchemaIdGaps;
+import io.barnabas.metadata.image.UncleanElections;
 import io.barnabas.metadata.mirror.TopicTransitions;
 import io.barnabas.metadata.policy.ChangePolicy;
 import io.barnabas.metadata.policy.PolicyReview;
@@ -318,7 +319,10 @@ public final class Controller implements ControllerLink {
     for (Waiting<?> asked : group) {
       long startNs = shard.clock().monotonicNs();
       List<Message> own =
-          SchemaIdGaps.addTo(asked.decide(handler, seen, startNs), seen, shard.clock().wallMs());
+          SchemaIdGaps.addTo(
+              UncleanElections.addTo(asked.decide(handler, seen, startNs), seen),
+              seen,
+              shard.clock().wallMs());
       observer.onDecided(startNs - asked.queuedNs, shard.clock().monotonicNs() - startNs);
       noteIfError(asked.fault);
       if (!own.isEmpty()) {

@@ -56,12 +56,10 @@ final class DivergedTail {
     return false;
   }
 
-  /**
-   * The high watermark lags on a follower and after a crash, and the metadata forgets an unclean
-   * election. But an election on request follows an epoch without a leader, so it skips an epoch.
-   */
+  /** The high watermark is no proof, as it lags on a follower and after a crash. */
   private boolean mayFollowUncleanElection(Tail tail) {
-    return evidence.isLossAccepted() || life.assignment().leaderEpoch() > tail.end().epoch() + 1;
+    return evidence.isLossAccepted()
+        || life.assignment().eligibility().uncleanEpoch() > tail.end().epoch();
   }
 
   private void copy(PartitionLog log, Tail tail, Quarantine.Reason reason) {

@@ -81,7 +81,9 @@ final class RequestGate {
   }
 
   private boolean holdsRequests() {
-    return isMoving() || (snapshotCheck.blocksLeader() && life.verdict().allowsRole());
+    return isMoving()
+        || ((snapshotCheck.blocksLeader() || restore.holdsRequests())
+            && life.verdict().allowsRole());
   }
 
   /** Retries the waiting requests. A request that still cannot pass waits again. */

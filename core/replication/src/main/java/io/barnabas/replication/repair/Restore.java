@@ -150,6 +150,11 @@ final class Restore {
     return (isSuspect || isRefilled || isBehind) && life.isElected();
   }
 
+  /** The first rewind is quick, and an only replica has no follower whose fetch would wait. */
+  boolean holdsRequests() {
+    return blocksLeader() && !needsBucket() && evidence.isOnlyReplica() && rewindFailedNs.isEmpty();
+  }
+
   /** An unclean election alone asks for the log as it is. */
   private boolean needsBucket() {
     return isKept() && (isSuspect || isRefilled);
@@ -362,8 +367,9 @@ final class Restore {
   CompletionStage<?> downloadIfDue() {
     RemoteLogs remote = host.remote();
     Path folder = life.identity().folder();
-    return marker
-        .load()
+    // A loss is found at a restart, which ends the first leader epoch.
+    boolean isNew = !isKept() && life.assignment().leaderEpoch() == 0;
+    return (isNew ? Stages.done() : marker.load())
         .thenRun(() -> hasLost |= marker.isSet())
         .thenCompose(
             _ -> needsFolder ? storage.onLane(it -> it.exists(folder)) : completedStage(true))

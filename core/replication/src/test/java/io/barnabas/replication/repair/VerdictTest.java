@@ -51,8 +51,8 @@ class VerdictTest {
 
   @Test
   void aLeaderHasPeersBehindItUnlessOneIsKnownToBeComplete() {
-    var eligible = new Eligibility(List.of(2), List.of(), List.of(), false);
-    var lost = new Eligibility(List.of(2), List.of(), List.of(2), false);
+    var eligible = new Eligibility(List.of(2), List.of(), List.of(), false, -1);
+    var lost = new Eligibility(List.of(2), List.of(), List.of(2), false, -1);
     assertThat(Verdict.Peers.of(Assignment.alone(1, 0), 1)).isEqualTo(Verdict.Peers.NONE);
     assertThat(peers(1, List.of(1), Eligibility.IN_SYNC_ONLY, false)).isEqualTo(BEHIND);
     assertThat(peers(1, List.of(1), lost, false)).isEqualTo(BEHIND);
@@ -62,8 +62,8 @@ class VerdictTest {
 
   @Test
   void peersLeadOnlyOnceThisReplicaIsOfflineAndOutOfTheIsr() {
-    var lost = new Eligibility(List.of(), List.of(), List.of(1), false);
-    var suspended = new Eligibility(List.of(), List.of(1), List.of(), false);
+    var lost = new Eligibility(List.of(), List.of(), List.of(1), false, -1);
+    var suspended = new Eligibility(List.of(), List.of(1), List.of(), false, -1);
     assertThat(peers(2, List.of(2), lost, false)).isEqualTo(LEADING);
     assertThat(peers(2, List.of(2), suspended, true)).isEqualTo(LEADING);
     assertThat(peers(2, List.of(2), suspended, false)).isEqualTo(UNDECIDED);
