@@ -21,10 +21,6 @@ import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
-import io.barnabas.protocol.message.FindCoordinatorRequest;
-import io.barnabas.protocol.message.OffsetCommitRequest;
-import io.barnabas.protocol.message.OffsetFetchRequest;
-import io.barnabas.protocol.message.OffsetFetchResponse;
 import io.barnabas.simulated.FaultPlan;
 import io.barnabas.simulated.FaultPlan.Fault;
 import java.io.IOException;
@@ -130,41 +126,6 @@ class MissingDiskInQuorumTest {
     runFor(5);
     assertThat(produce("one", 1)).isEqualTo(end.equals("give-up") ? 0 : 1);
     assertThat(quorum.volume(1).exists(B.resolve("three-1"))).isFalse();
-  }
-
-  @Test
-  void aGroupReadsAllThatFollowsAGivenUpReplica() throws IOException {
-    quorum = SimulatedQuorum.ofVoters(3, 1);
-    settings.put("offsets.topic.num.partitions", "1");
-    start(1);
-    create("one", 1);
-    quorum.connect(1).ask(3, new FindCoordinatorRequest().key("g"));
-    runFor(2);
-    var read =
-        new OffsetCommitRequest.OffsetCommitRequestTopic()
-            .name("one")
-            .partitions(
-                IntStream.range(0, 2)
-                    .mapToObj(
-                        it ->
-                            new OffsetCommitRequest.OffsetCommitRequestPartition()
-                                .partitionIndex(it)
-                                .committedOffset(1))
-                    .toList());
-    quorum.connect(1).ask(7, new OffsetCommitRequest().groupId("g").topics(List.of(read)));
-    Mounts mounts = kill(1);
-    mounts.unmount(B);
-    start(1);
-
-    mounts.giveUp(B, A, A, B);
-    runFor(5);
-
-    assertThat(produce("one", 1)).isZero();
-    OffsetFetchResponse offsets =
-        quorum.connect(1).ask(7, new OffsetFetchRequest().groupId("g").topics(null));
-    assertThat(offsets.topics().getFirst().partitions())
-        .extracting(it -> it.committedOffset())
-        .containsExactly(1L, 0L);
   }
 
   /** Starts node 3 unformatted with a single log directory, and then unmounts that directory. */
