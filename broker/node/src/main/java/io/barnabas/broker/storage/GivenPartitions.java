@@ -42,9 +42,11 @@ public record GivenPartitions(ClusterImage image, int nodeId) {
   }
 
   /** Whether each of the node's replicas has a folder. */
- public boolean areAllIn(LogDirs logDirs) { return all().allMatch(logDirs::has); }
+  public boolean areAllIn(LogDirs logDirs) {
+    return all().allMatch(logDirs::has);
+  }
 
- boolean hasOneReplica(TopicPartition partition) {
+  boolean hasOneReplica(TopicPartition partition) {
     PartitionImage found = image.topics().findPartition(partition.topic(), partition.partition());
     return found != null && found.replicas().size() == 1;
   }
