@@ -54,6 +54,11 @@ public final class Replica {
 
   private int sentEpoch = LeaderEpoch.UNKNOWN;
 
+  /**
+   * Up to where this replica may have acknowledged records with {@code acks=1}, when it last led.
+   */
+  private long acknowledgedEnd;
+
   /** Hears of the log, and remembers for it. */
   public interface Owner extends LogListener {
     /**
@@ -78,11 +83,15 @@ public final class Replica {
     }
 
     /**
-     * The leader lacks committed records from an offset on. False where the owner replaces the log,
-     * so that it is not to be truncated.
+     * The leader lacks the records from an offset on. False while they are still to be set aside.
      */
-    default boolean mayTruncateCommitted(long offset) {
+    default boolean mayTruncate(PartitionLog log, long offset, boolean isAcknowledged) {
       return true;
+    }
+
+    /** Whether records are being set aside, so that the follower must not fetch. */
+    default boolean isCopyingTail() {
+      return false;
     }
 
     /** Whether the log's start offset may come from a lost segment, and not from a deletion. */
@@ -290,6 +299,9 @@ public final class Replica {
   }
 
   private void changeRole() {
+    if (role instanceof PartitionLeader leader) {
+      acknowledgedEnd = leader.handOver().acknowledgedEnd();
+    }
     role.end(
         new RefusedException(
             ErrorCode.NOT_LEADER_OR_FOLLOWER, "there is another leader, or another epoch"));
@@ -344,16 +356,10 @@ public final class Replica {
    */
   CompletionStage<Void> cutTo(long offset) {
     Invariants.checkMayTruncate(role, log);
-    if (Math.max(offset, log.logStartOffset()) < log.highWatermark()) {
-      if (!owner.mayTruncateCommitted(offset)) {
-        return Stages.done();
-      }
-      LOG.warn(
-          "Truncating {} to offset {}, below its high watermark {}: unclean leader election",
-          log.topicPartition(),
-          offset,
-          log.highWatermark());
+    if (!owner.mayTruncate(log, offset, offset < acknowledgedEnd)) {
+      return Stages.done();
     }
+    acknowledgedEnd = Math.min(acknowledgedEnd, offset);
     if (whole instanceof RemoteLog tiered
         && tiered.isTiered()
         && offset < Math.max(log.logStartOffset(), tiered.promisedStartOffset())) {
@@ -472,6 +478,6 @@ public final class Replica {
   }
 
   boolean isHeldBack() {
-    return heldBack;
+    return heldBack || owner.isCopyingTail();
   }
 }

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that a replica with a lost or corrupt journal neither leads nor makes other replicas
@@ -108,9 +108,8 @@ class LostJournalTest {
    * follower can reveal it.
    */
   @ParameterizedTest
-  @CsvSource({"false, 1", "true, 0"})
-  void aFollowerKeepsCommittedRecordsAsideUnlessUncleanElectionsAreAllowed(String unclean, int kept)
-      throws IOException {
+  @ValueSource(strings = {"false", "true"})
+  void aFollowerKeepsCommittedRecordsAside(String unclean) throws IOException {
     ReplicatedTopic topic =
         new ReplicatedTopic(Map.of("unclean.leader.election.enable", unclean), Map.of());
     topic.produce(20);
@@ -128,7 +127,7 @@ class LostJournalTest {
     topic.start(2, 3);
     topic.assertHealed();
 
-    assertThat(topic.quarantined(2)).hasSize(kept);
+    assertThat(topic.quarantined(2)).hasSize(1);
     for (Path folder : topic.quarantined(2)) {
       assertThat(topic.disk(2).readFully(folder.resolve(FIRST_SEGMENT.getFileName())))
           .isEqualTo(committed);

@@ -70,6 +70,10 @@ final class ReplicatedTopic {
 
   /** Creates a topic with one partition on brokers 1 to 3. */
   void create(String name, Map<String, String> topicConfigs) {
+    create(name, topicConfigs, List.of(1, 2, 3));
+  }
+
+  void create(String name, Map<String, String> topicConfigs, List<Integer> replicas) {
     Map<String, String> configs = new TreeMap<>(topicConfigs);
     configs.putIfAbsent("retention.ms", "-1");
     // Many tests write to a last replica.
@@ -79,7 +83,7 @@ final class ReplicatedTopic {
             .name(name)
             .numPartitions(-1)
             .replicationFactor((short) -1)
-            .assignments(List.of(new CreatableReplicaAssignment().brokerIds(List.of(1, 2, 3))))
+            .assignments(List.of(new CreatableReplicaAssignment().brokerIds(replicas)))
             .configs(
                 configs.entrySet().stream()
                     .map(it -> new CreatableTopicConfig().name(it.getKey()).value(it.getValue()))
