@@ -196,7 +196,9 @@ final class GroupComparison {
         false,
         (id, offsets) -> {
           compare(
-              here.getOrDefault(id, new MirrorAnswer.Group(id, false, false, List.of())), offsets);
+              here.getOrDefault(id, new MirrorAnswer.Group(id, false, false, List.of())),
+              offsets,
+              groups.mayHaveMembers(id));
           return Stages.done();
         });
   }
@@ -205,15 +207,25 @@ final class GroupComparison {
     return offset.origin() == Origin.CONSUMER || offset.origin() == Origin.JUMP;
   }
 
-  private void compare(MirrorAnswer.Group here, List<SourceGroups.Offset> atSource) {
+  private void compare(
+      MirrorAnswer.Group here, List<SourceGroups.Offset> atSource, boolean isActiveAtSource) {
     Map<TopicPartition, MirrorAnswer.Offset> ours = new LinkedHashMap<>();
-    here.offsets().forEach(it -> ours.put(new TopicPartition(it.topic(), it.partition()), it));
+    here.offsets().stream()
+        .filter(it -> it.offset() >= 0)
+        .forEach(it -> ours.put(new TopicPartition(it.topic(), it.partition()), it));
     for (SourceGroups.Offset theirs : atSource) {
       TopicPartition name = new TopicPartition(theirs.topic(), theirs.partition());
       compared.add(here.id());
       compare(here, name, ours.remove(name), theirs.offset());
     }
+    ours.entrySet()
+        .removeIf(it -> isActiveAtSource && isFill(it.getValue(), logs.get(it.getKey())));
     ours.forEach((name, it) -> compare(here, name, it, -1));
+  }
+
+  /** Whether the link may have set the offset for members that have not committed yet. */
+  private static boolean isFill(MirrorAnswer.Offset ours, Comparison.@Nullable Logs log) {
+    return log != null && ours.origin() == Origin.LINK && ours.offset() <= log.start();
   }
 
   /**

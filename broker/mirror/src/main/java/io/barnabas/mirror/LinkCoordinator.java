@@ -63,6 +63,7 @@ final class LinkCoordinator {
   private final Selection selection;
   private final TopicSync topics;
   private final OffsetSync offsets;
+  private final OffsetFills fills;
   private final AclSync acls;
   private final Backoff retry;
   private final Tasks tasks;
@@ -96,6 +97,7 @@ final class LinkCoordinator {
     acls = new AclSync(link, local);
     retry = new Backoff(2 * RETRY_MS, link.syncIntervalMs());
     tasks = new Tasks(local.home());
+    fills = new OffsetFills(link, local, tasks);
     long roundMs = TIMEOUTS_PER_ROUND * Math.max(30_000L, link.requestTimeoutMs());
     syncs = tasks.loop("mirror link sync", retry, this::sync).mayTake(roundMs);
     promotions = tasks.loop("mirror promotion", AFTER_DEFECT, this::promote);
@@ -124,7 +126,7 @@ final class LinkCoordinator {
   }
 
   private CompletionStage<Long> promote() {
-    Promotion promotion = new Promotion(link.name(), local);
+    Promotion promotion = new Promotion(link.name(), local, fills);
     List<MirrorTopic> pending = promotion.pending();
     List<MirrorTopic> unlocked = awaitingLock();
     Set<String> held = unlocked.stream().map(MirrorTopic::name).collect(Collectors.toSet());
@@ -322,7 +324,11 @@ final class LinkCoordinator {
     syncedAtMs = found.isEmpty() ? local.home().clock().wallMs() : syncedAtMs;
     standing = Note.worst(Stream.concat(topics.differences().stream(), stranded.stream()));
     Stream<Note> notes =
-        Stream.of(topics.settingsNotCopied(), offsets.notCopied(), acls.notCopied())
+        Stream.of(
+                topics.settingsNotCopied(),
+                offsets.notCopied(),
+                fills.notCopied(),
+                acls.notCopied())
             .flatMap(it -> it);
     notCopied =
         Stream.of(texts(standing), Note.lines(notes), accounts).flatMap(List::stream).toList();

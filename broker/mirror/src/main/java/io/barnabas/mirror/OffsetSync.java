@@ -16,6 +16,7 @@ import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestParti
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
 import io.barnabas.protocol.message.OffsetCommitResponse;
 import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -31,6 +32,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +68,7 @@ final class OffsetSync {
   private final Destination local;
   private final NameFilter filter;
   private final ShareSync shares;
+  private final SourceAssignments assignments = new SourceAssignments();
 
   /** The groups with offsets in mirrored topics, and the fingerprint of the last complete copy. */
   private final NavigableMap<String, Long> copied = new TreeMap<>();
@@ -177,6 +180,7 @@ final class OffsetSync {
 
   /** One pass over all groups. */
   private final class Pass {
+    private final Source source;
     private final SourceGroups groups;
     private final boolean isForCutover;
     private final Map<String, MirrorTopic> topics = new HashMap<>();
@@ -193,6 +197,7 @@ final class OffsetSync {
     private double pauseMs;
 
     Pass(Source source, List<MirrorTopic> mirrors, boolean isForCutover) {
+      this.source = source;
       this.groups = new SourceGroups(source, filter);
       this.isForCutover = isForCutover;
       for (MirrorTopic mirror : mirrors) {
@@ -208,11 +213,19 @@ final class OffsetSync {
       return groups
           .list()
           .thenCompose(
+              listed ->
+                  (isForCutover ? Stages.done() : assignments.refresh(source, groups))
+                      .thenApply(_ -> listed))
+          .thenCompose(
               listed -> {
                 Set<String> all = new TreeSet<>(listed);
                 all.addAll(copied.keySet());
                 all.addAll(inherited);
-                return groups.read(all, topics::containsKey, isForCutover, this::copyGroup);
+                return groups.read(
+                    all,
+                    topics::containsKey,
+                    isForCutover,
+                    (group, found) -> copyGroup(group, withUncommitted(group, found)));
               })
           .thenCompose(_ -> deleted.isEmpty() ? Stages.done() : delete())
           .thenCompose(_ -> isForCutover ? Stages.done() : shares.copy(groups, topics, skipped))
@@ -222,6 +235,24 @@ final class OffsetSync {
                 pending.addAll(groups.pending());
                 skipped.putAll(groups.denied());
               });
+    }
+
+    /**
+     * Adds the start of each topic that the group reads without having committed, in case of a
+     * failover. A cutover deletes these copies, because no commit is left behind then.
+     */
+    private List<Offset> withUncommitted(String group, List<Offset> committed) {
+      Set<String> names = new TreeSet<>(assignments.topicsOf(group));
+      committed.forEach(it -> names.remove(it.topic()));
+      List<Offset> all = new ArrayList<>(committed);
+      for (String name : names) {
+        MirrorTopic topic = topics.get(name);
+        if (topic != null && topic.state() == MirrorState.MIRRORING) {
+          IntStream.range(0, topic.topic().partitions().size())
+              .forEach(it -> all.add(new Offset(name, it, 0, "", (short) 0, false)));
+        }
+      }
+      return all;
     }
 
     private CompletionStage<?> copyGroup(String group, List<Offset> offsets) {
@@ -297,18 +328,7 @@ final class OffsetSync {
         // Outside COPYING, the source's offsets may refer to different records.
         if (log != null && log.phase() == MirrorProgress.Phase.COPYING) {
           exact += one.offset() <= log.highWatermark() ? 1 : 0;
-          byTopic
-              .computeIfAbsent(one.topic(), _ -> new ArrayList<>())
-              .add(
-                  new OffsetCommitRequestPartition()
-                      .partitionIndex(one.partition())
-                      .committedOffset(
-                          one.offset() < 0
-                              ? -1
-                              : Math.min(
-                                  Math.max(one.offset(), log.logStartOffset()),
-                                  log.highWatermark()))
-                      .committedMetadata(one.metadata()));
+          byTopic.computeIfAbsent(one.topic(), _ -> new ArrayList<>()).add(copyOf(one, log));
 
         } else if (isForCutover
             && one.partition() < mirror(one.topic()).topic().partitions().size()) {
@@ -427,6 +447,16 @@ final class OffsetSync {
         pending.add(new Note("group", group, reason));
       }
     }
+  }
+
+  private static OffsetCommitRequestPartition copyOf(Offset offset, MirrorProgress log) {
+    long inLog = Math.min(Math.max(offset.offset(), log.logStartOffset()), log.highWatermark());
+    return offset.isCommitted()
+        ? new OffsetCommitRequestPartition()
+            .partitionIndex(offset.partition())
+            .committedOffset(offset.offset() < 0 ? -1 : inLog)
+            .committedMetadata(offset.metadata())
+        : OffsetCopies.fill(offset.partition(), inLog);
   }
 
   /** The finalizer of SplitMix64. */

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Takes the steps that need only this cluster's leaders: marks partitions as begun, and brings
  * stopping topics to PROMOTED. An offline partition holds back only its own topic.
  */
-record Promotion(String link, Destination local) {
+record Promotion(String link, Destination local, OffsetFills fills) {
   /** Returns the topics that need another step. */
   List<MirrorTopic> pending() {
     return Stream.concat(
@@ -72,7 +72,12 @@ record Promotion(String link, Destination local) {
                     .filter(it -> !topic.hasBegun(it))
                     .toList()));
       } else if (isWhole && awaited == Phase.STOPPED) {
-        stopped.add(ends(topic, ready));
+        if (topic.isFailover() && fills.holdsBack(topic, ready)) {
+          waiting.add(
+              new Note("topic", topic.name(), "the missing offsets of its groups are being set"));
+        } else {
+          stopped.add(ends(topic, ready));
+        }
       } else if (isWhole) {
         sealed.add(topic.seen());
       }

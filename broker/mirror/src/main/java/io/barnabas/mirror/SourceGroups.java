@@ -53,13 +53,29 @@ final class SourceGroups {
   private final Map<String, Integer> coordinators = new TreeMap<>();
   private final Map<String, Integer> shareGroups = new TreeMap<>();
   private final Set<String> listed = new TreeSet<>();
+  private final Map<String, Active> active = new TreeMap<>();
   private final Map<String, Note> denied = new TreeMap<>();
   private final List<Note> pending = new ArrayList<>();
   private int requests;
   private boolean hasSeenGroups;
 
+  /**
+   * @param isCommitted false for the start of a log that the group reads without an offset
+   */
   record Offset(
-      String topic, int partition, long offset, @Nullable String metadata, short errorCode) {}
+      String topic,
+      int partition,
+      long offset,
+      @Nullable String metadata,
+      short errorCode,
+      boolean isCommitted) {
+    Offset(String topic, int partition, long offset, @Nullable String metadata, short errorCode) {
+      this(topic, partition, offset, metadata, errorCode, true);
+    }
+  }
+
+  /** A consumer group that may have members. Kafka before 2.6 does not list a group's state. */
+  record Active(String id, int coordinator, boolean isClassic) {}
 
   private record Fetched(String group, ErrorCode error, List<Offset> offsets) {}
 
@@ -81,6 +97,14 @@ final class SourceGroups {
   /** Maps each share group to its coordinator's broker id. */
   Map<String, Integer> shareGroups() {
     return shareGroups;
+  }
+
+  Collection<Active> active() {
+    return active.values();
+  }
+
+  boolean mayHaveMembers(String group) {
+    return active.containsKey(group);
   }
 
   int requests() {
@@ -173,6 +197,10 @@ final class SourceGroups {
     } else {
       coordinators.merge(group, broker, (_, _) -> SourceCluster.ANY);
       listed.add(group);
+      if (found.protocolType().equals("consumer") && !found.groupState().equals("Empty")) {
+        active.put(
+            group, new Active(group, broker, !found.groupType().equalsIgnoreCase("consumer")));
+      }
     }
   }
 

@@ -191,6 +191,10 @@ final class LinkedClusters {
   void restartBrokers() {
     cluster.kill(2);
     restartCoordinator();
+    startSecondBroker();
+  }
+
+  void startSecondBroker() {
     cluster.await(cluster.begin(2, settings)).follow(it -> image = it);
     destination = cluster.connect(2);
   }

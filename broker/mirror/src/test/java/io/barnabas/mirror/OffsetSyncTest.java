@@ -106,6 +106,21 @@ class OffsetSyncTest {
   }
 
   @Test
+  void aGroupWhoseFirstCopyIsHeldBackSkipsNothingAfterAFailoverAndAnAbort() {
+    start(Map.of());
+    var producer = both.beginCommit("c", "t", 9);
+    both.commit(both.source, "c", "t", 6);
+    both.settle();
+    both.assertListed("group c: an open transaction");
+
+    both.change(MirrorCommand.Action.FAILOVER);
+    both.awaitPromoted("t");
+    producer.end(false);
+
+    assertThat(both.offset("c", "t")).isZero();
+  }
+
+  @Test
   void copiesGoWithTheSourcesAndExpireOnlyAfterThePromotion() {
     start(Map.of("offsets.retention.minutes", "1", "offsets.retention.check.interval.ms", "5000"));
     both.deleteGroup(both.source, "b");

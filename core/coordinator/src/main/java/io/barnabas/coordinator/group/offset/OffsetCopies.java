@@ -48,6 +48,9 @@ public final class OffsetCopies {
   /** A coordinator of 0.7.0 responds with {@link #UNNAMED} only if the request has this tag. */
   private static final int WANTS_UNNAMED_TAG = 10_001;
 
+  /** Marks a partition of a request; see {@link #fill}. */
+  private static final int FILL_TAG = 10_002;
+
   private final CommittedOffsets offsets;
   private final PendingOffsets pending;
   private final KnownGroups groups;
@@ -79,6 +82,21 @@ public final class OffsetCopies {
             new RawTaggedField(WANTS_UNNAMED_TAG, MessageReader.NO_BYTES)));
   }
 
+  /**
+   * Returns a copy of the log start offset, for a group that may have no usable offset. It replaces
+   * neither a local commit nor a higher offset, and is also accepted after the copying has stopped.
+   */
+  public static OffsetCommitRequestPartition fill(int partition, long logStartOffset) {
+    return new OffsetCommitRequestPartition()
+        .partitionIndex(partition)
+        .committedOffset(logStartOffset)
+        .unknownTaggedFields(List.of(new RawTaggedField(FILL_TAG, MessageReader.NO_BYTES)));
+  }
+
+  private static boolean isFill(OffsetCommitRequestPartition partition) {
+    return partition.unknownTaggedFields().stream().anyMatch(it -> it.tag() == FILL_TAG);
+  }
+
   public static Optional<String> linkOf(OffsetCommitRequest request) {
     return request.unknownTaggedFields().stream()
         .filter(it -> it.tag() == TAG)
@@ -101,14 +119,15 @@ public final class OffsetCopies {
             .computeIfAbsent(asked.topicId(), _ -> new LinkedHashMap<>())
             .put(
                 partition.partitionIndex(),
-                topic == null || mirror == null
+                topic == null || mirror == null || !(mirror.isFollowing() || isFill(partition))
                     ? ErrorCode.UNKNOWN_TOPIC_ID
                     : copy(groupId, topic, mirror, partition));
       }
     }
     for (MirrorAnswer.Offset held : offsetsOf(groupId)) {
       Topic topic = catalog.find(held.topic());
-      if (held.origin() == Origin.LINK && topic != null && mirrorOf(topic) != null) {
+      Mirror mirror = mirrorOf(topic);
+      if (held.origin() == Origin.LINK && topic != null && mirror != null && mirror.isFollowing()) {
         results
             .computeIfAbsent(topic.id(), _ -> new LinkedHashMap<>())
             .putIfAbsent(held.partition(), UNNAMED);
@@ -138,7 +157,7 @@ public final class OffsetCopies {
 
   private @Nullable Mirror mirrorOf(@Nullable Topic topic) {
     Mirror mirror = topic == null ? null : topic.mirror();
-    return mirror != null && mirror.isFollowing() && mirror.link().equals(link) ? mirror : null;
+    return mirror != null && mirror.link().equals(link) ? mirror : null;
   }
 
   private ErrorCode copy(
@@ -161,6 +180,17 @@ public final class OffsetCopies {
             mirror.sinceMs(),
             CommittedOffset.COPY,
             topic.id());
+    if (isFill(partition)
+        && before != null
+        && before.offset() >= 0
+        && (before.isLocalIn(mirror) || before.offset() >= copy.offset())) {
+      return ErrorCode.NONE;
+    }
+    if (!mirror.isFollowing()) {
+      // No later copy will come, so a fill waits neither for members nor for open transactions.
+      records.add(OffsetRecords.commit(groupId, topic.name(), index, copy));
+      return ErrorCode.NONE;
+    }
     boolean deletes = copy.offset() < 0;
     if (deletes ? before == null || !before.isCopyIn(mirror) : copy.equals(before)) {
       return ErrorCode.NONE;
@@ -195,6 +225,7 @@ public final class OffsetCopies {
     for (Group group : groups.all()) {
       boolean isShare = group.type() == GroupType.SHARE;
       List<MirrorAnswer.Offset> held = offsetsOf(group.groupId());
+      held.addAll(firstCommitsOf(group.groupId()));
       if (isShare || !held.isEmpty() || !group.isEmpty()) {
         found.add(new MirrorAnswer.Group(group.groupId(), isShare, !group.isEmpty(), held));
       }
@@ -212,8 +243,8 @@ public final class OffsetCopies {
     for (GroupOffsets.OfTopic its :
         found == null ? List.<GroupOffsets.OfTopic>of() : found.topics()) {
       Topic topic = catalog.find(its.topic());
-      Mirror mirror = topic == null ? null : topic.mirror();
-      if (topic == null || mirror == null || !mirror.link().equals(link)) {
+      Mirror mirror = mirrorOf(topic);
+      if (topic == null || mirror == null) {
         continue;
       }
       for (int place = 0; place < its.partitions().size(); place++) {
@@ -229,6 +260,14 @@ public final class OffsetCopies {
       }
     }
     return held;
+  }
+
+  /** Returns the offset -1 for each partition whose only offset is in an open transaction. */
+  private List<MirrorAnswer.Offset> firstCommitsOf(String groupId) {
+    return pending.ofGroup(groupId).stream()
+        .filter(it -> offsets.find(it) == null && mirrorOf(catalog.find(it.topic())) != null)
+        .map(it -> new MirrorAnswer.Offset(it.topic(), it.partition(), -1, Origin.CONSUMER))
+        .toList();
   }
 
   private static Origin originOf(CommittedOffset offset, Mirror mirror) {
