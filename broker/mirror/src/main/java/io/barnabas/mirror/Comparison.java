@@ -152,6 +152,7 @@ final class Comparison {
     List<MirrorTopic> cutOver =
         topics.stream()
             .filter(it -> it.isPromoted() && !it.isFailover() && !isLockedHere(it.name()))
+            .filter(it -> !link.takesAlong(it.name()))
             .toList();
     if (!link.locksSource()) {
       cutOver.stream()

@@ -66,7 +66,18 @@ record FailbackChoice(ClusterImage image, MirrorLink link, List<MirrorTopicDescr
     }
     skipped.forEach(
         it -> LOG.warn("The failback over {} skips a topic. {}", link.name(), it.getMessage()));
+    if (names.isEmpty()) {
+      theirs.stream().filter(this::followsBack).forEach(chosen::add);
+    }
     return chosen;
+  }
+
+  /** Whether the topic has the schemas that the source took along from this very cluster. */
+  private boolean followsBack(MirrorTopicDescription their) {
+    return link.takesAlong(their.name())
+        && their.sourceClusterId().equals(image.clusterId())
+        && obstacle(their).isEmpty()
+        && !MirrorTopic.isReadOnly(image, their.name());
   }
 
   private String obstacle(MirrorTopicDescription their) {

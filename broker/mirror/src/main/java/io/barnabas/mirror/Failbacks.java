@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -93,6 +94,11 @@ public final class Failbacks implements MirrorRequests.Cuts {
     CompletionStage<Void> start(MirrorCommand command) {
       return (command instanceof MirrorCommand.Failback(List<String> topics)
               ? failback(topics)
+                  .thenCompose(
+                      it ->
+                          topics.isEmpty()
+                              ? sparingSchemas(it)
+                              : CompletableFuture.completedStage(it))
               : recovery(((MirrorCommand.Recover) command).topics()))
           .thenCompose(plans -> plans.isEmpty() ? Stages.done() : carryOut(plans));
     }
@@ -123,6 +129,20 @@ public final class Failbacks implements MirrorRequests.Cuts {
                               .toList();
                         });
               });
+    }
+
+    /**
+     * Schemas that were registered here since the promotion may belong to topics that never left.
+     */
+    private CompletionStage<List<TruncationPlan>> sparingSchemas(List<TruncationPlan> plans) {
+      Predicate<TruncationPlan> isOptional = it -> link.takesAlong(it.topic().name());
+      return local
+          .ranges(plans.stream().filter(isOptional).map(TruncationPlan::topic).toList())
+          .thenApply(
+              ranges ->
+                  plans.stream()
+                      .filter(it -> !isOptional.test(it) || it.tail(ranges).offsets().isEmpty())
+                      .toList());
     }
 
     private CompletionStage<List<MirrorTopicDescription>> promotions() {

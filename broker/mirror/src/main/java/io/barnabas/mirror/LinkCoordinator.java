@@ -157,7 +157,7 @@ final class LinkCoordinator {
         .keySet()
         .retainAll(stopping.stream().map(MirrorTopic::seen).collect(Collectors.toSet()));
     return stopping.stream()
-        .filter(it -> link.locksSource() && !it.isFailover())
+        .filter(it -> link.locksSource() && !it.isFailover() && !link.takesAlong(it.name()))
         .filter(
             it -> nowMs < lockDeadlinesMs.computeIfAbsent(it.seen(), _ -> nowMs + LOCK_PATIENCE_MS))
         .toList();

@@ -1,10 +1,7 @@
 package io.barnabas.mirror;
 
-import static io.barnabas.environment.Stages.recovery;
-
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.Stages;
-import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorLink;
@@ -16,12 +13,9 @@ import io.barnabas.protocol.SchemasTopic;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.barnabas.protocol.mirror.Difference;
 import io.barnabas.protocol.mirror.Difference.Severity;
-import io.barnabas.protocol.mirror.LinkSettings;
 import io.barnabas.protocol.mirror.MirrorState;
-import io.barnabas.replication.LogBound;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The topics that a link's settings ask for. */
 final class Selection {
+  static final String NO_MIRROR = "it has no mirror here yet";
   static final String IN_THE_WAY =
       "a topic of this name exists here, and is not a mirror of this link. Delete it here, fail it back, or exclude it";
 
@@ -42,6 +37,7 @@ final class Selection {
   private final Predicate<String> chosen;
   private final Set<String> deleted;
   private final Set<String> named;
+  private final SchemaSelection schemas;
 
   Selection(MirrorLink link) {
     this.link = link;
@@ -50,7 +46,8 @@ final class Selection {
     deleted = Set.copyOf(link.deletedTopics());
     named = new TreeSet<>(filter.names());
     named.addAll(deleted);
-    if (link.copiesSchemas()) {
+    schemas = new SchemaSelection(link);
+    if (link.requiresSchemas()) {
       named.add(SchemasTopic.NAME);
     }
   }
@@ -61,6 +58,9 @@ final class Selection {
       return null;
     }
     Set<String> names = new TreeSet<>(named);
+    if (schemas.isOfInterest(local)) {
+      names.add(SchemasTopic.NAME);
+    }
     if (!local.mirrors(link.name(), MirrorState.DRAINING).isEmpty()) {
       names.add(InternalTopics.OFFSETS);
     }
@@ -120,28 +120,30 @@ final class Selection {
     List<Difference> all =
         Stream.concat(named.stream(), source.topics().keySet().stream())
             .filter(it -> !mirrored.contains(it) && chosen.test(it))
-            .filter(it -> named.contains(it) || !InternalTopics.contains(it))
+            .filter(
+                it ->
+                    named.contains(it)
+                        || !(InternalTopics.contains(it) || it.equals(SchemasTopic.NAME)))
             .distinct()
             .sorted()
             .map(it -> difference(it, source.topics().get(it), local.image(), unused))
             .toList();
+    // A comparison covers the link's own mirror of the schemas, unless it is optional and promoted.
     if (named.contains(SchemasTopic.NAME)
-        || all.stream().noneMatch(it -> it.topic().equals(SchemasTopic.NAME))) {
+        || (mirrored.contains(SchemasTopic.NAME)
+            && (chosen.test(SchemasTopic.NAME)
+                || MirrorTopic.isReadOnly(local.image(), SchemasTopic.NAME)))) {
       return CompletableFuture.completedStage(all);
     }
-    // Ignore an empty schemas topic: a registry creates it at startup even if nobody uses schemas.
-    TopicPartition log = new TopicPartition(SchemasTopic.NAME, 0);
-    return source
-        .offsets(LogBound.LATEST, List.of(log))
-        .exceptionally(recovery(_ -> Map.of()))
-        .thenApply(
-            ends ->
-                all.stream()
-                    .filter(
-                        it ->
-                            !it.topic().equals(SchemasTopic.NAME)
-                                || ends.getOrDefault(log, -1L) != 0)
-                    .toList());
+    boolean hasTopics =
+        all.stream().anyMatch(it -> it.severity() == Severity.PASSING)
+            || !local
+                .mirrors(
+                    link.name(), MirrorState.MIRRORING, MirrorState.PAUSED, MirrorState.DRAINING)
+                .isEmpty();
+    return schemas
+        .missing(source, local, hasTopics)
+        .thenApply(it -> Stream.concat(it.stream(), all.stream()).toList());
   }
 
   private Difference difference(
@@ -156,12 +158,6 @@ final class Selection {
           isAbsent ? Severity.REMARK : Severity.OMITTED,
           name,
           "it was deleted here; --start mirrors it again");
-    }
-    if (!named.contains(name) && name.equals(SchemasTopic.NAME)) {
-      return of(
-          Severity.OMITTED,
-          name,
-          "set " + LinkSettings.SCHEMAS_ENABLE + "=true to copy the schemas");
     }
     if (!named.contains(name) && name.startsWith("__")) {
       return of(
@@ -186,7 +182,7 @@ final class Selection {
     return image.topics().find(name) == null
             || unused.contains(name)
             || (name.equals(SchemasTopic.NAME) && MirrorTopic.of(image, name).isEmpty())
-        ? of(Severity.PASSING, name, "it has no mirror here yet")
+        ? of(Severity.PASSING, name, NO_MIRROR)
         : of(Severity.LASTING, name, IN_THE_WAY);
   }
 

@@ -245,6 +245,23 @@ final class Source {
                     : CompletableFuture.completedStage(next >= span.toOffset()));
   }
 
+  /** Completes with the error of a fetch at this offset, which is NONE if the user may read. */
+  CompletionStage<ErrorCode> probeFetch(TopicPartition name, long offset) {
+    var request = Fetches.of(Uuid.ZERO, name.topic(), Fetches.at(name.partition(), offset, 1));
+    return ask(
+            Objects.requireNonNull(partition(name)).leaderId(),
+            request,
+            RecordComparison.VERSION_WITH_NAMES,
+            FetchResponse.class)
+        .thenApply(
+            response ->
+                response.responses().stream()
+                    .flatMap(it -> it.partitions().stream())
+                    .map(it -> Responses.error(it.errorCode()))
+                    .findFirst()
+                    .orElse(Responses.error(response.errorCode())));
+  }
+
   private static long behindMarkers(FetchResponse response, long fromOffset) {
     long next = fromOffset;
     for (var topic : response.responses()) {

@@ -326,6 +326,7 @@ class ComparisonTest {
   void topicsWithoutAMirrorAreDifferencesUnlessExcluded() {
     start(Map.of());
     new Topics(both.destination).create("taken", 1);
+    both.command(new MirrorCommand.Alter(Map.of("mirror.schemas.enable", "false"), List.of()));
     List.of("taken", "dropped", "_schemas").forEach(it -> both.create(it, 1));
     both.settle();
     new Topics(both.destination).delete("dropped");

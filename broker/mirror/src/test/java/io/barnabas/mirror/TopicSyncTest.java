@@ -150,7 +150,7 @@ class TopicSyncTest {
                     .errorCode()
                 == 0);
     both.passMs(1_000); // lets the new offsets topic's other coordinators load
-    both.link(".*,typo");
+    both.link(".*,typo", "mirror.schemas.enable=false");
 
     assertThat(MirrorTopic.all(both.image())).extracting(MirrorTopic::name).containsExactly("t");
     assertThat(both.report().notCopied())

@@ -5,15 +5,22 @@ import static io.barnabas.registry.RegistryNode.DEFAULTS;
 import static io.barnabas.registry.RegistryNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.client.ClientProperties;
+import io.barnabas.client.Serializer;
 import io.barnabas.client.mirror.MirrorAdmin;
+import io.barnabas.client.produce.Producer;
+import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.protocol.mirror.LinkSettings;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class MirroredSchemasTest {
@@ -73,20 +80,50 @@ class MirroredSchemasTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"mirror.acls.enable, 200", "mirror.schemas.enable, 404"})
+  void noIdOfTheSourceIsReusedAfterAFailover(String disabled, int status) {
+    try (RegistryNode old = node("old");
+        RegistryNode fresh = node("new")) {
+      RegistryCalls first = old.serve(DEFAULTS);
+      assertThat(first.register("orders-value", avro("Order")).id()).isEqualTo(1);
+      try (Producer<String, String> producer =
+          Producer.open(
+              old.cluster(),
+              new ClientProperties(Map.of()),
+              Serializer.string(),
+              Serializer.string())) {
+        producer.send(new ProducerRecord<>("orders", "first")).await();
+      }
+      RegistryCalls second = fresh.serveAfterDeletions(DEFAULTS);
+      MirrorAdmin admin =
+          link(fresh, old, Map.of(LinkSettings.TOPICS_INCLUDE, ".*", disabled, "false"));
+      await(() -> admin.status("link").names(_ -> true).contains("orders"));
+      await(() -> second.get("/schemas/ids/1").status() == status);
+
+      promote(admin, second);
+
+      assertThat(second.register("payments-value", avro("Payment")).id()).isGreaterThan(1_000_000);
+      assertThat(second.get("/schemas/ids/1").status()).isEqualTo(status);
+    }
+  }
+
   private RegistryNode node(String name) {
     return new RegistryNode(folder.resolve(name), Map.of());
   }
 
   private static MirrorAdmin link(RegistryNode destination, RegistryNode source) {
+    return link(destination, source, Map.of(LinkSettings.SCHEMAS_ENABLE, "true"));
+  }
+
+  private static MirrorAdmin link(
+      RegistryNode destination, RegistryNode source, Map<String, String> more) {
+    Map<String, String> settings = new HashMap<>(more);
+    settings.put(
+        LinkSettings.BOOTSTRAP_SERVERS,
+        source.cluster().config().bootstrapServers().getFirst().toString());
     MirrorAdmin admin = new MirrorAdmin(destination.cluster());
-    admin.run(
-        "link",
-        new MirrorCommand.Create(
-            Map.of(
-                LinkSettings.BOOTSTRAP_SERVERS,
-                source.cluster().config().bootstrapServers().getFirst().toString(),
-                LinkSettings.SCHEMAS_ENABLE,
-                "true")));
+    admin.run("link", new MirrorCommand.Create(settings));
     return admin;
   }
 

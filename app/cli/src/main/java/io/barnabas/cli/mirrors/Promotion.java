@@ -5,7 +5,7 @@ import io.barnabas.client.mirror.LinkStatus;
 import io.barnabas.client.mirror.MirrorAdmin;
 import io.barnabas.client.mirror.MirrorPace;
 import io.barnabas.client.mirror.TopicStatus;
-import io.barnabas.metadata.mirror.NameFilter;
+import io.barnabas.protocol.SchemasTopic;
 import io.barnabas.protocol.mirror.Difference;
 import io.barnabas.protocol.mirror.LinkSettings;
 import io.barnabas.protocol.mirror.MirrorCommand;
@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,7 +41,7 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, CommandPoller 
           UNCHANGED);
     }
     LinkStatus all = admin.status(link);
-    LinkStatus before = choice.of(all);
+    LinkStatus before = toPromote(all, choice, Action.CUTOVER);
     boolean isPending = !before.names(it -> it.state() == MirrorState.DRAINING).isEmpty();
     requireNoFailure(before, isPending ? PENDING : UNCHANGED);
     List<String> differences = lasting(all, choice);
@@ -84,10 +85,12 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, CommandPoller 
    * together, so a stuck topic would block the rest.
    */
   private void releaseOthers(LinkStatus all, TopicChoice choice) {
-    NameFilter chosen = choice.filter();
+    Predicate<String> chosen = choice.toPromote(all, Action.CUTOVER);
     Map<Boolean, List<String>> pending =
         all.names(it -> it.state() == MirrorState.DRAINING && !chosen.test(it.name())).stream()
-            .collect(Collectors.partitioningBy(choice::excludes));
+            .collect(
+                Collectors.partitioningBy(
+                    it -> choice.excludes(it) || it.equals(SchemasTopic.NAME)));
     List<String> excluded = pending.getOrDefault(true, List.of());
     if (!excluded.isEmpty()) {
       admin.run(link, new MirrorCommand.Change(Action.CANCEL_CUTOVER, excluded));
@@ -141,14 +144,20 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, CommandPoller 
   }
 
   void failOver(TopicChoice choice) {
-    LinkStatus before = choice.of(admin.status(link));
+    LinkStatus before = toPromote(admin.status(link), choice, Action.FAILOVER);
     FailoverReport.print(out, before, promote(Action.FAILOVER, before, choice));
   }
 
+  private static LinkStatus toPromote(LinkStatus all, TopicChoice choice, Action action) {
+    var _ = choice.of(all); // refuses a name that matches no topic
+    return all.only(choice.toPromote(all, action));
+  }
+
   void cancel(TopicChoice choice) {
-    List<String> draining =
-        choice.of(admin.status(link)).names(it -> it.state() == MirrorState.DRAINING);
-    if (!draining.isEmpty()) {
+    LinkStatus all = admin.status(link);
+    Predicate<TopicStatus> isDraining = it -> it.state() == MirrorState.DRAINING;
+    if (!choice.of(all).names(isDraining).isEmpty()) {
+      List<String> draining = all.only(choice.withSchemas()).names(isDraining);
       admin.run(link, new MirrorCommand.Change(Action.CANCEL_CUTOVER, draining));
     }
     LinkStatus after = choice.of(admin.status(link));
@@ -162,7 +171,7 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, CommandPoller 
   }
 
   private LinkStatus promote(Action action, LinkStatus before, TopicChoice choice) {
-    NameFilter topics = choice.filter();
+
     Set<String> asked = new TreeSet<>();
     MirrorPace pace = new MirrorPace();
     if (askForNew(action, before, asked) && action == Action.CUTOVER) {
@@ -171,7 +180,7 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, CommandPoller 
     waiting.until(
         () -> {
           LinkStatus all = admin.status(link);
-          LinkStatus now = all.only(topics);
+          LinkStatus now = all.only(choice.toPromote(all, action).or(asked::contains));
           if (askForNew(action, now, asked)) {
             return List.of("the source has new topics");
           }
@@ -188,7 +197,8 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, CommandPoller 
         action == Action.CUTOVER
             ? PENDING
             : "The failover continues. Run --failover to wait for it again.");
-    LinkStatus after = admin.status(link).only(asked::contains);
+    LinkStatus whole = admin.status(link);
+    LinkStatus after = whole.only(asked::contains);
     // The link stops reporting on a promoted topic. Only a cutover has copied its offsets since.
     Stream<String> earlier =
         action == Action.CUTOVER
@@ -197,6 +207,10 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, CommandPoller 
     MirrorText.section(
         out, "Not copied", Stream.concat(after.notCopied().stream(), earlier).distinct().toList());
     out.println("Writable: " + MirrorText.topics(List.copyOf(asked)));
+    if (whole.names(Promotion::isStaying).contains(SchemasTopic.NAME)) {
+      out.println(
+          "The schema registry stays read-only until you promote the link's last topics, or name _schemas in --topics.");
+    }
     return after;
   }
 

@@ -3,12 +3,15 @@ package io.barnabas.cli.mirrors;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.mirror.LinkStatus;
+import io.barnabas.client.mirror.TopicStatus;
 import io.barnabas.metadata.mirror.NameFilter;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.SchemasTopic;
 import io.barnabas.protocol.mirror.Difference;
+import io.barnabas.protocol.mirror.MirrorCommand.Action;
 import io.barnabas.protocol.mirror.MirrorQuestion;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +41,33 @@ record TopicChoice(List<String> included, List<String> excluded) {
     return included.isEmpty()
         ? filter()
         : filter(Stream.concat(included.stream(), Stream.of(SchemasTopic.NAME)).toList(), excluded);
+  }
+
+  /**
+   * Returns the topics to promote. Unless it is named or excluded, the schemas topic goes with the
+   * link's last topics, because each topic that stays may get records with new schemas.
+   */
+  Predicate<String> toPromote(LinkStatus link, Action action) {
+    NameFilter chosen = filter();
+    List<TopicStatus> others =
+        link.topics().stream().filter(it -> !it.name().equals(SchemasTopic.NAME)).toList();
+    if (included.contains(SchemasTopic.NAME)
+        || excludes(SchemasTopic.NAME)
+        || link.names(TopicStatus::isPromoted).contains(SchemasTopic.NAME)
+        || others.stream().noneMatch(it -> chosen.test(it.name()))) {
+      return chosen;
+    }
+    boolean areLast = others.stream().noneMatch(it -> !chosen.test(it.name()) && stays(it, action));
+    return it -> it.equals(SchemasTopic.NAME) ? areLast : chosen.test(it);
+  }
+
+  /** Whether a topic that was not chosen remains a mirror. Pending cutovers finish together. */
+  private boolean stays(TopicStatus topic, Action action) {
+    return switch (topic.state()) {
+      case MIRRORING, PAUSED -> true;
+      case DRAINING -> action == Action.FAILOVER || excludes(topic.name());
+      case STOPPING, SEALING, PROMOTED -> false;
+    };
   }
 
   boolean excludes(String topic) {

@@ -399,6 +399,33 @@ class ClusterMirrorsTest {
   }
 
   @Test
+  void schemasMoveWithTheLastTopicsAndComeBackUnlessThatWouldDropSome(@TempDir Path folder) {
+    try (TestBroker east = TestBroker.start(folder.resolve("east"), Map.of());
+        TestBroker west = TestBroker.start(folder.resolve("west"), Map.of())) {
+      List.of("a", "b", "_schemas").forEach(it -> write(east, it, 1));
+      run(west, 0, "--mirror e --create --topics a,b" + from(east));
+      run(west, 0, "--mirror e --verify");
+
+      assertThat(run(west, 0, "--mirror e --failover --exclude b"))
+          .contains("Writable: a\n", "registry stays read-only");
+      assertThat(run(west, 0, "--mirror e --failover --topics b"))
+          .contains("Writable: _schemas, b\n");
+      run(west, 0, "--mirror e --delete");
+
+      run(east, 0, "--mirror w --create --topics a.*" + from(west));
+      run(east, 0, "--mirror w --failback");
+      assertThat(run(east, 0, "--mirror w --failover --topics a"))
+          .contains("Writable: _schemas, a\n");
+      run(east, 0, "--mirror w --delete");
+
+      write(west, "_schemas", 1);
+      run(west, 0, "--mirror e --create --topics a.*" + from(east));
+      run(west, 0, "--mirror e --failback");
+      assertThat(run(west, 0, "--mirror e --verify")).contains("schemas of its own");
+    }
+  }
+
+  @Test
   void anExclusionReleasesAPendingCutover() {
     write(source, "s.a", 1);
     try (Barnabas _ = openTransaction("s.stuck")) {

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the schema registry skip ids when {@code _schemas} may have lost records, because records
- * elsewhere may still use the lost ids. The cluster state has the sum of all gaps, and the registry
- * stores in {@code _schemas} how much of that sum it has skipped.
+ * Makes the schema registry skip ids when {@code _schemas} may lack schemas, after a loss or with
+ * mirrored topics, because records elsewhere may still use their ids. The cluster state has the sum
+ * of all gaps, and the registry stores in {@code _schemas} how much of that sum it has skipped.
  */
 public final class SchemaIdGaps {
   /** A broker registers with this feature when it starts on a copy of its files. */

@@ -27,7 +27,7 @@ public final class DeletedMirrors {
         || !chosen
             .computeIfAbsent(
                 link,
-                it -> MirrorLink.of(image, it).map(MirrorLink::chosenTopics).orElse(_ -> false))
+                it -> MirrorLink.of(image, it).map(MirrorLink::possibleTopics).orElse(_ -> false))
             .test(topic)) {
       return List.of();
     }

@@ -134,7 +134,7 @@ public final class LinkChange {
     if (source != null) {
       SOURCE.write(wanted, checkedId(source.strip()));
     }
-    forgetDeleted(next.chosenTopics().negate());
+    forgetDeleted(next.possibleTopics().negate());
     return revised();
   }
 

@@ -87,7 +87,9 @@ final class LinkChecks {
             LinkSettings.ACLS_ENABLE,
             LinkSettings.SCHEMAS_ENABLE,
             LinkSettings.SOURCE_LOCK_ENABLE)) {
-      require(link.text(key).matches("(?i)true|false"), key + " must be true or false.");
+      require(
+          link.stored().getOrDefault(key, "true").matches("(?i)true|false"),
+          key + " must be true or false.");
     }
     link.topics();
     link.groups();

@@ -149,7 +149,12 @@ public record MirrorLink(String name, Map<String, String> stored) {
   /** Returns the topics that the link's settings select, including deleted topics. */
   public Predicate<String> chosenTopics() {
     return new NameFilter(list(LinkSettings.TOPICS_INCLUDE), list(LinkSettings.TOPICS_EXCLUDE))
-        .or(it -> copiesSchemas() && it.equals(SchemasTopic.NAME));
+        .or(it -> requiresSchemas() && it.equals(SchemasTopic.NAME));
+  }
+
+  /** Returns the {@link #chosenTopics}, and the schemas that may follow them. */
+  Predicate<String> possibleTopics() {
+    return chosenTopics().or(it -> it.equals(SchemasTopic.NAME) && copiesSchemas());
   }
 
   public boolean excludes(String topic) {
@@ -184,8 +189,24 @@ public record MirrorLink(String name, Map<String, String> stored) {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
+  /** Unless a setting says otherwise, schemas follow the topics whose records may use them. */
   public boolean copiesSchemas() {
+    return text(LinkSettings.SCHEMAS_ENABLE).isEmpty()
+        ? !excludes(SchemasTopic.NAME)
+        : requiresSchemas();
+  }
+
+  /** Whether the settings ask for the schemas, whatever topics they select. */
+  public boolean requiresSchemas() {
     return Boolean.parseBoolean(text(LinkSettings.SCHEMAS_ENABLE));
+  }
+
+  /**
+   * Whether the topic has the schemas, and only follows the selected topics. The source's other
+   * applications still need it there.
+   */
+  public boolean takesAlong(String topic) {
+    return topic.equals(SchemasTopic.NAME) && copiesSchemas() && !failsBack(topic);
   }
 
   public boolean locksSource() {

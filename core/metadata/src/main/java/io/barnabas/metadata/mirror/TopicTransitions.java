@@ -12,6 +12,7 @@ import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.CoordinatorTopics;
 import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.SchemaIdGaps;
 import io.barnabas.metadata.image.StateKey;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Handles commands on the topics of one link. Each method returns the metadata records to write, or
@@ -118,7 +120,25 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
         records.addAll(write(topic, rule.to, rule.to == STOPPING, topic.partitions()));
       }
     }
-    return records;
+    return rule.to == STOPPING ? stopping(records) : records;
+  }
+
+  /**
+   * Adds a gap in schema ids to the records of a link's first promotion. The source may have
+   * assigned ids that were not copied, and may assign more.
+   */
+  private List<Message> stopping(List<Message> records) {
+    List<MirrorTopic> all = MirrorTopic.all(image, link);
+    // A topic that was promoted before the current mirrors began may be an earlier link's.
+    long sinceMs = all.stream().mapToLong(MirrorTopic::sinceMs).max().orElse(0);
+    return all.stream().anyMatch(it -> it.promotedMs() > sinceMs) ? records : withIdGap(records);
+  }
+
+  private List<Message> withIdGap(List<Message> records) {
+    return records.isEmpty()
+        ? records
+        : Stream.<Message>concat(Stream.of(SchemaIdGaps.add(image, nowMs)), records.stream())
+            .toList();
   }
 
   private MirrorTopic named(String name) {
@@ -143,14 +163,20 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
   }
 
   public List<Message> begin(List<MirrorCommand.Begun> topics) {
-    return each(
-        topics,
-        MirrorCommand.Begun::topic,
-        begun ->
-            find(begun.topic(), 0)
-                .filter(it -> !it.isPromoted())
-                .map(it -> begin(it, begun.partitions()))
-                .orElse(List.of()));
+    List<Message> records =
+        each(
+            topics,
+            MirrorCommand.Begun::topic,
+            begun ->
+                find(begun.topic(), 0)
+                    .filter(it -> !it.isPromoted())
+                    .map(it -> begin(it, begun.partitions()))
+                    .orElse(List.of()));
+    // The first copied records have the source's schema ids, even if its schemas are never copied.
+    return MirrorTopic.all(image, link).stream()
+            .anyMatch(it -> it.partitions().stream().anyMatch(MirrorPartition::hasBegun))
+        ? records
+        : withIdGap(records);
   }
 
   private List<Message> begin(MirrorTopic topic, List<Integer> numbers) {
@@ -181,7 +207,8 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
   }
 
   public List<Message> stop(List<Seen> topics) {
-    return each(topics, it -> it, it -> advance(it, DRAINING, STOPPING, MirrorTopic::partitions));
+    return stopping(
+        each(topics, it -> it, it -> advance(it, DRAINING, STOPPING, MirrorTopic::partitions)));
   }
 
   public List<Message> seal(List<MirrorCommand.Ends> topics) {

@@ -38,7 +38,7 @@ public final class LinkSettings {
           entry(GROUPS_INCLUDE, ".*"),
           entry(GROUPS_EXCLUDE, ""),
           entry(ACLS_ENABLE, "false"),
-          entry(SCHEMAS_ENABLE, "false"),
+          entry(SCHEMAS_ENABLE, ""),
           entry(SOURCE_LOCK_ENABLE, "true"),
           entry(SYNC_INTERVAL_MS, "5000"),
           entry(THROTTLE, "-1"));
