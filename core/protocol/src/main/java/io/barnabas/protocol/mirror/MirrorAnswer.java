@@ -41,9 +41,7 @@ public sealed interface MirrorAnswer {
 
   record Group(String id, boolean isShareGroup, boolean hasMembers, List<Offset> offsets) {}
 
-  /**
-   * @param offset -1 if the group's only commit for the partition is in an open transaction
-   */
+  /** The offset is -1 if the group's only commit for the partition is in an open transaction. */
   record Offset(String topic, int partition, long offset, Origin origin) {}
 
   /** The origin of a committed offset. */
