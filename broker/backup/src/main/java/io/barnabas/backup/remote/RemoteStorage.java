@@ -1,6 +1,5 @@
 package io.barnabas.backup.remote;
 
-
 import io.barnabas.backup.Backup;
 import io.barnabas.backup.SeedRequests;
 import io.barnabas.broker.cluster.InternalTopics;

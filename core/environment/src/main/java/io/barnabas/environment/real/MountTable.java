@@ -1,6 +1,5 @@
 package io.barnabas.environment.real;
 
-
 import io.barnabas.environment.Volume.Mount;
 import java.io.IOException;
 import java.nio.file.Files;
