@@ -90,9 +90,7 @@ public record LastRun(long timeMs, Set<Protection> protections, Map<String, Stri
     return missing;
   }
 
-  /**
-   * @throws InvalidConfigException if the settings drop a protection, and don't say that they may
-   */
+  /** Refuses settings that drop a protection, unless they say that they may. */
   public void requireSecurityKept(BrokerConfig config, String remedy) {
     Set<Protection> lost = new TreeSet<>(protections);
     lost.removeAll(OpenListeners.protections(config));

@@ -35,9 +35,7 @@ public final class SteadyClock implements Clock {
     this(clock, 0);
   }
 
-  /**
-   * @param leapMs how far the wall clock may have leapt before this process started
-   */
+  /** Starts with a leap that the wall clock may have made before this process started. */
   public SteadyClock(Clock clock, long leapMs) {
     this.clock = clock;
     long nowMs = monotonicMs();
