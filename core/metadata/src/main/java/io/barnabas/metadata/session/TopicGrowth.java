@@ -231,7 +231,7 @@ public final class TopicGrowth implements ImageListener {
                 candidates,
                 Comparator.comparingInt(
                     it -> racks.lacking(Stream.concat(replicas.stream(), Stream.of(it)).toList())));
-        candidates.remove(best);
+        candidates.remove(/* element */ best);
         replicas.add(best);
       }
       if (replicas.size() > plan.replicas().size()) {
