@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says once that this node's clock differs from the active controller's. Time-outs do not depend on
- * it, but timestamps and retention do. One shard.
+ * Compares this node's clock with the active controller's. It warns once of a difference, and holds
+ * back deletion by age for as long as this one is ahead. One shard.
  */
 final class ClockCheck {
   private static final Logger log = LoggerFactory.getLogger(ClockCheck.class);
@@ -28,10 +28,13 @@ final class ClockCheck {
 
   void onRecord(long writtenMs) {
     long aheadMs = clock.wallMs() - writtenMs;
+    if (earliestMs != Long.MIN_VALUE) {
+      clock.suspectLeap(aheadMs);
+    }
     if (isWatching && (writtenMs < earliestMs || aheadMs < -TOLERANCE_MS)) {
       isWatching = false;
       log.warn(
-          "This node's clock is {} min {} the active controller's, so timestamps and retention differ between brokers: synchronize the clocks",
+          "This node's clock is {} min {} the active controller's, so timestamps differ between brokers: synchronize the clocks",
           Math.round(Math.abs(aheadMs) / 60_000.0),
           aheadMs > 0 ? "ahead of" : "behind");
     }

@@ -32,6 +32,9 @@ public interface Clock {
     return wallMs();
   }
 
+  /** Reports that the wall clock is ahead of another node's, which counts as a leap just now. */
+  default void suspectLeap(long aheadMs) {}
+
   /** Makes {@link #nowForAge} follow a leap forward at once. */
   default void acceptLeap() {}
 }

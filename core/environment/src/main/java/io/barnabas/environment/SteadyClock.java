@@ -16,6 +16,9 @@ public final class SteadyClock implements Clock {
   /** A smaller step is a correction. */
   private static final long TOLERANCE_MS = 60_000;
 
+  /** For this long after {@link #acceptLeap}, no suspicion undoes it. */
+  private static final long TRUST_MS = 10 * 60_000;
+
   /** A leap that has lasted this long was right. */
   private static final long MAX_WAIT_MS = 7 * 86_400_000L;
 
@@ -30,6 +33,8 @@ public final class SteadyClock implements Clock {
 
   /** Threads that replace it at the same time have seen the same leap. */
   private volatile State state;
+
+  private volatile long trustedUntilMs = Long.MIN_VALUE;
 
   public SteadyClock(Clock clock) {
     this(clock, 0);
@@ -73,7 +78,20 @@ public final class SteadyClock implements Clock {
   }
 
   @Override
+  public void suspectLeap(long aheadMs) {
+    long wallMs = wallMs();
+    long nowMs = monotonicMs();
+    State known = stateAt(wallMs);
+    if (aheadMs > TOLERANCE_MS
+        && aheadMs >= known.leapMs() - TOLERANCE_MS
+        && nowMs >= trustedUntilMs) {
+      state = new State(wallMs - aheadMs - nowMs, aheadMs, nowMs, known.suspendedMs());
+    }
+  }
+
+  @Override
   public void acceptLeap() {
+    trustedUntilMs = monotonicMs() + TRUST_MS;
     State now = stateAt(wallMs());
     if (now.leapMs() > 0) {
       accept(now);

@@ -16,7 +16,7 @@ public final class SimulatedProcess {
   private final int id;
   private final SimulatedVolume volume;
   private final SimulatedClock clock;
-  private final Clock steadyClock;
+  private Clock steadyClock;
   private final List<SimulatedShard> shards = new ArrayList<>();
   private final SimulatedTransport transport;
   private final StateMemory stateMemory;
@@ -62,6 +62,12 @@ public final class SimulatedProcess {
   /** Moves the wall clock, forward or back, as an administrator or a time server may. */
   public void jumpWallClock(long byMs) {
     clock.jump(byMs);
+  }
+
+  /** Sets the wall clock off without a leap that the process could notice. */
+  public void startWithWrongClock(long byMs) {
+    clock.jump(byMs);
+    steadyClock = new SteadyClock(clock);
   }
 
   /** The process stands still for a while, as with SIGSTOP; then all comes at once. */

@@ -129,7 +129,6 @@ public final class SecureCommand implements Callable<Integer> {
       throws IOException, GeneralSecurityException {
     BrokerConfig started = ContainerSecurity.parse(container.requireLastingFile(file));
     secure(file, started);
-    ContainerSecurity.markExistingData(started);
     console
         .out()
         .println(
@@ -169,6 +168,7 @@ public final class SecureCommand implements Callable<Integer> {
     added.put("ssl.keystore.location", folder.nameOf(folder.broker()).toString());
     added.put("ssl.truststore.location", folder.nameOf(folder.authority()).toString());
     settings.add(added, owners);
+    ContainerSecurity.markExistingData(started);
     tell(folder, secured.address());
     if (secured.isSingle()) {
       console

@@ -383,6 +383,9 @@ public final class ClusterMember {
 
   /** Hands over what this broker leads, before it closes; completes when others lead it. */
   public CompletionStage<Void> leave() {
+    if (!config.cluster().isAlone()) {
+      logDirs.losses().beginShutdown(heartbeats.epoch());
+    }
     return features.leave(() -> heartbeats.leave(leaderships::prepareStop));
   }
 

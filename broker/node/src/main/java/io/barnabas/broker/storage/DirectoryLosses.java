@@ -47,6 +47,7 @@ public final class DirectoryLosses {
   private final Map<Path, DataLoss> losses = new TreeMap<>();
   private final List<Path> outdated = new ArrayList<>();
   private @Nullable BrokerRegistration assessedRun;
+  private @Nullable Uuid incarnation;
   private Function<Path, CompletionStage<?>> incarnate = _ -> Stages.done();
 
   DirectoryLosses(Shard home, LogDirs logDirs) {
@@ -98,15 +99,26 @@ public final class DirectoryLosses {
             : DataLoss.NONE;
     IncarnationFile file = new IncarnationFile(path);
     return lane(path)
-        .submit(volume -> file.check(volume, lastRun.epoch(), lastRun.incarnationId()))
-        .exceptionally(recovery(failure -> DataLoss.possible(path + " can't be read: " + failure)))
-        .thenCompose(
-            found -> {
-              if (found.isLikely() || (found.isNone() && !unfinished.isNone())) {
+        .submit(
+            volume -> {
+              DataLoss found = file.check(volume, lastRun.epoch(), lastRun.incarnationId());
+              boolean isOutdated =
+                  found.isLikely()
+                      || (found.isNone()
+                          && !unfinished.isNone()
+                          && !file.hasSeenShutdown(
+                              volume, lastRun.epoch(), lastRun.incarnationId()));
+              return Map.entry(found, isOutdated);
+            })
+        .thenApply(
+            result -> {
+              if (result.getValue()) {
                 outdated.add(file.file());
               }
-              return mark(path, found.or(unfinished));
-            });
+              return result.getKey();
+            })
+        .exceptionally(recovery(failure -> DataLoss.possible(path + " can't be read: " + failure)))
+        .thenCompose(found -> mark(path, found.or(unfinished)));
   }
 
   private CompletionStage<Void> mark(Path path, DataLoss found) {
@@ -127,6 +139,7 @@ public final class DirectoryLosses {
    * a write failed, as on a full disk.
    */
   public CompletionStage<List<FeatureRange>> beginRun(long previousEpoch, Uuid incarnation) {
+    this.incarnation = incarnation;
     incarnate =
         path ->
             lane(path)
@@ -140,6 +153,15 @@ public final class DirectoryLosses {
     }
     return written.handle(
         outcome((_, failure) -> failure == null ? List.of(INCARNATION_FILE) : List.of()));
+  }
+
+  /**
+   * Tells a shutdown that is cut short from one that a copy of the disk has missed. Never waits.
+   */
+  public void beginShutdown(long brokerEpoch) {
+    if (incarnation != null) {
+      Stages.watch(beginRun(brokerEpoch, incarnation));
+    }
   }
 
   /**

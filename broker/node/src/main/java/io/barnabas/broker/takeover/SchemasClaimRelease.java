@@ -15,6 +15,7 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
 import io.barnabas.protocol.message.DeleteAclsRequest;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -87,7 +88,8 @@ public final class SchemasClaimRelease implements NodeFeature {
               var result = response.filterResults().getFirst();
               if (result.errorCode() != ErrorCode.NONE.code()) {
                 throw new RefusedException(
-                    ErrorCode.forCode(result.errorCode()),
+                    Objects.requireNonNullElse(
+                        ErrorCode.forCode(result.errorCode()), ErrorCode.UNKNOWN_SERVER_ERROR),
                     "the controller refuses to delete the ACL for " + claim.principal());
               }
               return RETRY.firstMs();

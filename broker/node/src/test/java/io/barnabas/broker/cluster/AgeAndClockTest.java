@@ -3,10 +3,13 @@ package io.barnabas.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
 import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.message.OffsetCommitRequest;
@@ -127,6 +130,30 @@ class AgeAndClockTest {
 
     assertThat(logStart()).isZero();
     assertThat(committed()).isZero();
+  }
+
+  @Test
+  void aNewBrokerWhoseClockIsAheadKeepsWhatItCopies() {
+    SimulatedCluster cluster = new SimulatedCluster(3).withShards(1);
+    cluster.start(1);
+    var topic = new CreatableTopic().name("t").numPartitions(1).replicationFactor((short) -1);
+    cluster.connect(1).ask(7, new CreateTopicsRequest().topics(List.of(topic)));
+    ByteBuffer batch =
+        new RecordBatchBuilder()
+            .add(cluster.world().wallMs(), null, ByteBuffer.allocate(1))
+            .build();
+    assertThat(Topics.error(new Topics(cluster.connect(1)).produce("t", 0, batch)))
+        .isEqualTo(ErrorCode.NONE);
+
+    var started = cluster.begin(2, Map.of("log.retention.check.interval.ms", "1000"));
+    cluster.process(2).startWithWrongClock(30 * DAY_MS);
+    cluster.await(started);
+    cluster.world().runFor(60 * ReplicatedTopic.SECOND_NS);
+    cluster.stop(1);
+
+    var request = LogBound.EARLIEST.request(List.of(new TopicPartition("t", 0)), _ -> -1);
+    ListOffsetsResponse response = cluster.connect(2).ask(5, request);
+    assertThat(response.topics().getFirst().partitions().getFirst().offset()).isZero();
   }
 
   private ErrorCode commitWhenLoaded() {

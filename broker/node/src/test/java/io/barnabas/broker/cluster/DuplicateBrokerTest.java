@@ -171,6 +171,25 @@ class DuplicateBrokerTest {
   }
 
   @Test
+  void aBrokerThatWasKilledInItsShutdownMayComeBackAtAnotherAddress() {
+    ReplicatedTopic topic = ReplicatedTopic.withMinInSync(1);
+    topic.stop(2, 3);
+    topic.produce(3);
+    var _ = topic.broker(1).stop();
+    topic
+        .cluster
+        .world()
+        .runUntil(() -> topic.registration(1).isInControlledShutdown(), 9_000 * MS_NS);
+    topic.kill(1);
+
+    topic.set("listeners", "PLAINTEXT://127.0.0.1:" + SimulatedCluster.port(5));
+    topic.start(1);
+    topic.pass(40);
+
+    assertThat(topic.read(5)).isEqualTo(topic.acknowledged);
+  }
+
+  @Test
   void aDeadProcesssLateRegistrationDoesNotReplaceItsSuccessor() {
     cluster.start(1);
     WireClient controller = new WireClient(cluster.world(), SimulatedCluster.CONTROLLER_PORT);

@@ -10,6 +10,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.write.Flusher;
+import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.protocol.ErrorCode;
@@ -160,6 +161,10 @@ final class ReplicatedTopic {
 
   void pass(int seconds) {
     cluster.world().runFor(seconds * SECOND_NS);
+  }
+
+  BrokerRegistration registration(int node) {
+    return image.brokers().get(node);
   }
 
   PartitionImage partition() {

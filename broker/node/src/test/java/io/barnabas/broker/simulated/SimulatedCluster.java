@@ -150,6 +150,10 @@ public final class SimulatedCluster {
   }
 
   /** A node's disk, which may be made to fail. */
+  public SimulatedProcess process(int node) {
+    return machines.get(node).process;
+  }
+
   public SimulatedVolume volume(int node) {
     return machines.get(node).volume;
   }

@@ -6,6 +6,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.log.DataLoss;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,10 +26,20 @@ public record IncarnationFile(Path directory) {
    * Call before the broker registers, so that no registration is newer than the file.
    *
    * @param previousEpoch the broker epoch that was passed to {@link #check}, or -1 if there was no
-   *     registration
+   *     registration. At a shutdown, the file is written again with the run's own epoch.
    */
   public void write(Volume volume, long previousEpoch, Uuid incarnation) throws IOException {
-    volume.replace(file(), UTF_8.encode(previousEpoch + " " + incarnation + "\n"));
+    volume.replace(file(), content(previousEpoch, incarnation));
+  }
+
+  private static ByteBuffer content(long epoch, Uuid incarnation) {
+    return UTF_8.encode(epoch + " " + incarnation + "\n");
+  }
+
+  /** Whether this directory was in use when the run of that epoch began its shutdown. */
+  public boolean hasSeenShutdown(Volume volume, long brokerEpoch, Uuid incarnation)
+      throws IOException {
+    return volume.readFully(file()).equals(content(brokerEpoch, incarnation));
   }
 
   /** Reports a loss if the directory is older than the broker's last registered run. */
