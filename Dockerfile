@@ -5,11 +5,11 @@
 FROM docker.io/library/debian:stable-slim AS base
 COPY --from=docker.io/library/busybox:stable-musl /bin/busybox /usr/local/bin/busybox
 
-FROM docker.io/library/maven:3.9-eclipse-temurin-25 AS target
+FROM docker.io/library/maven:3.10-eclipse-temurin-25 AS target
 RUN uname -m > /processor
 
 # Maven runs without emulation. Older builders do not set BUILDPLATFORM.
-FROM --platform=${BUILDPLATFORM:-linux/amd64} docker.io/library/maven:3.9-eclipse-temurin-25 AS jars
+FROM --platform=${BUILDPLATFORM:-linux/amd64} docker.io/library/maven:3.10-eclipse-temurin-25 AS jars
 WORKDIR /src
 COPY --from=target /processor /processor
 COPY . .

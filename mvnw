@@ -43,7 +43,7 @@ case " $* " in
   *) compiler="-XX:MaxInlineLevel=4 -XX:InlineSmallCode=500 -XX:FreqInlineSize=70" ;;
 esac
 export MAVEN_OPTS="$compiler ${MAVEN_OPTS:-}"
-mvn=$(command -v mvn) || mvn=$("$root/build/toolchain/fetch" maven)/bin/mvn
+mvn=$("$root/build/toolchain/maven")
 [ -n "$tests" ] || exec "$mvn" "$@"
 
 # Maven counts skipped tests module by module, and gives no reasons.

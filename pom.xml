@@ -85,24 +85,23 @@
 
     <!-- The newest release whose native jars (epoll for x86-64 and Arm) are published too. -->
     <netty.version>4.2.22.Final</netty.version>
-    <!-- 1.6.0-3 validated batches more slowly in three runs of five. -->
-    <zstd.version>1.5.7-28</zstd.version>
-    <lz4.version>1.16.0</lz4.version>
-    <snappy.version>1.1.10.12</snappy.version>
-    <hash4j.version>0.31.0</hash4j.version>
+    <zstd.version>1.6.0-3</zstd.version>
+    <lz4.version>1.17.1</lz4.version>
+    <snappy.version>1.1.10.13</snappy.version>
+    <hash4j.version>0.32.0</hash4j.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <jose4j.version>0.9.7</jose4j.version>
-    <nimbus.version>11.39</nimbus.version>
+    <nimbus.version>11.39.1</nimbus.version>
     <re2j.version>1.9</re2j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
-    <tinylog.version>2.7.0</tinylog.version>
+    <tinylog.version>2.8.1</tinylog.version>
     <jackson.version>2.23.1</jackson.version>
     <zookeeper.version>3.10.0</zookeeper.version>
-    <aws-sdk.version>2.61.5</aws-sdk.version>
-    <azure-identity.version>1.19.0</azure-identity.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
+    <azure-identity.version>1.19.1</azure-identity.version>
     <google-auth.version>1.61.0</google-auth.version>
     <avro.version>1.12.2</avro.version>
     <protobuf.version>4.37.1</protobuf.version>
@@ -264,21 +263,20 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.16</version></plugin>
-        <!-- The newest that run on Maven 3.8, which is Debian 12's. -->
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.2</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>versions-maven-plugin</artifactId><version>2.23.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.9.1</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>versions-maven-plugin</artifactId><version>2.26.1</version></plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>jdk</id>
@@ -289,6 +287,10 @@
                   <version>[25,)</version>
                   <message>Barnabas builds with a JDK of release 25 or later. Use ./mvnw, which finds one, or set JAVA_HOME.</message>
                 </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Barnabas builds with Maven 3.10 or later. Use ./mvnw, which fetches one, or upgrade Maven.</message>
+                </requireMavenVersion>
               </rules>
             </configuration>
           </execution>
@@ -462,7 +464,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
           </plugin>
           <plugin>
@@ -493,10 +495,10 @@
             </configuration>
           </plugin>
           <plugin>
-            <!-- A published POM has no parent and no properties. The newest version that runs on Maven 3.8. -->
+            <!-- A published POM has no parent and no properties. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.8.0</version>
+            <version>1.10.2</version>
             <configuration>
               <skip>${maven.deploy.skip}</skip>
               <flattenMode>ossrh</flattenMode>

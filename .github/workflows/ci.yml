@@ -18,7 +18,7 @@ jobs:
     timeout-minutes: 90 # a change to a shared file runs all slow tests
     # The tests need Debian's packages, and root for network namespaces and loop devices.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v7

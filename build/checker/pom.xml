@@ -11,11 +11,6 @@
   </parent>
   <artifactId>barnabas-checker</artifactId>
 
-  <properties>
-    <!-- Maven 3.8 finds its components by reading their class files, and knows no newer ones. -->
-    <main.release>11</main.release>
-  </properties>
-
   <dependencies>
     <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></dependency>
     <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></dependency>

@@ -80,8 +80,17 @@ class ToolchainTest {
 
   @Test
   void aMissingToolIsAnnouncedAndFetchedOnce() throws Exception {
-    assertThat(shell(0, MVNW)).startsWith("No Maven was found").endsWith("Maven runs verify\n");
+    assertThat(shell(0, MVNW))
+        .startsWith("No Maven 3.10 was found")
+        .endsWith("Maven runs verify\n");
     assertThat(shell(0, "rm maven.tgz; " + MVNW)).isEqualTo("Maven runs verify\n");
+  }
+
+  @Test
+  void anInstalledMavenIsUsedUnlessItIsTooOld() throws Exception {
+    String install = "printf '#!/bin/sh\\necho Apache Maven %s\\n' > path/mvn; chmod +x path/mvn; ";
+    assertThat(shell(0, install.formatted("3.10.0") + MVNW)).isEqualTo("Apache Maven 3.10.0\n");
+    assertThat(shell(0, install.formatted("3.9.16") + MVNW)).endsWith("Maven runs verify\n");
   }
 
   @Test
