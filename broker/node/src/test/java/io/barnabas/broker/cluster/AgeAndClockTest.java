@@ -138,6 +138,7 @@ class AgeAndClockTest {
     cluster.start(1);
     var topic = new CreatableTopic().name("t").numPartitions(1).replicationFactor((short) -1);
     cluster.connect(1).ask(7, new CreateTopicsRequest().topics(List.of(topic)));
+    cluster.world().runFor(ReplicatedTopic.SECOND_NS);
     ByteBuffer batch =
         new RecordBatchBuilder()
             .add(cluster.world().wallMs(), null, ByteBuffer.allocate(1))

@@ -23,7 +23,7 @@ class AccidentsPageTest {
 
   @TempDir Path folder;
 
-  private interface Slip {
+  interface Slip {
     String play(Slips slips) throws Exception;
   }
 

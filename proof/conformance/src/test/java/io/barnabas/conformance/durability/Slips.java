@@ -12,6 +12,7 @@ import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.group.Eventually;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -276,7 +277,7 @@ final class Slips implements AutoCloseable {
 
   /** ApiVersions needs no login, and is answered only once the broker serves. */
   private static boolean responds(Broker broker) {
-    try (Socket socket = new Socket("127.0.0.1", broker.address().getPort())) {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), broker.address().getPort())) {
       socket.setSoTimeout(5_000);
       socket.getOutputStream().write(new byte[] {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 1, 0, 0});
       return socket.getInputStream().read() >= 0;
