@@ -88,6 +88,7 @@ class LeaderAcksTest {
     burstOverSlowLinks(1);
     topic.cluster.stallSyncs(1, 25 * ReplicatedTopic.SECOND_NS);
     produce(1, 0);
+    topic.pass(1); // the observing broker may learn it after the client
     assertThat(topic.partition().leader()).isEqualTo(2);
 
     topic.pass(25);

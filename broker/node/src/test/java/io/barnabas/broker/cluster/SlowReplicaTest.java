@@ -201,6 +201,7 @@ class SlowReplicaTest {
   })
   void nothingMovesUnlessEnoughFarFasterReplicasRemain(
       int replicas, int minInSync, int firstMs, int secondMs, int thirdMs) {
+    cluster = SimulatedQuorum.ofVoters(new SimulatedWorld(8, SHORT_STALLS), 3);
     start(replicas, minInSync);
     slow(1, firstMs);
     slow(2, secondMs);

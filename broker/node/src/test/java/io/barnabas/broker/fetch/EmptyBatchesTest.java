@@ -60,6 +60,7 @@ class EmptyBatchesTest {
       broker.volume().replace(file, content.flip());
     }
     broker.start();
+    broker.runForMs(100);
   }
 
   private PartitionData fetch(int version, FetchRequest request) {

@@ -16,7 +16,10 @@ export const pageUrl = (path, ofCluster = cluster) => {
   return url.href;
 };
 
-/** A link whose href is a path leads to that page of the console, wherever the console's root is. */
+/**
+ * A link whose href is a path leads to that page of the console, wherever the console's root is.
+ * @type {(strings: TemplateStringsArray, ...values: unknown[]) => any}
+ */
 export const html = htm.bind((type, props, ...children) =>
   h(type, type === 'a' && props?.href?.startsWith('/') ? { ...props, href: pageUrl(props.href), 'data-page': '' } : props, ...children));
 
