@@ -38,7 +38,9 @@ class AccidentsPageTest {
         row("Records are deleted", Slips::theCheckpointOfADeletionIsLost),
         row("A producer stamps", Slips::recordsAreStampedInSeconds),
         row("The clock is 30 days ahead", Slips::theClockIsAMonthAheadForAWhile),
-        row("A group pauses", Slips::aGroupPausesForEightDays));
+        row("A group pauses", Slips::aGroupPausesForEightDays),
+        row("An unclean election", Slips::anUncleanElectionPassesOverTheLeader),
+        row("An only replica", Slips::anOnlyReplicaIsLost));
   }
 
   private static Arguments row(String start, Slip slip) {

@@ -1,5 +1,6 @@
 package io.barnabas.conformance.durability;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -27,7 +28,9 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -37,6 +40,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -53,6 +57,7 @@ final class Slips implements AutoCloseable {
           "/usr/lib",
           System.getProperty("os.arch").replace("amd64", "x86_64") + "-linux-gnu",
           "faketime/libfaketimeMT.so.1");
+  private static final String VALUE = "an order";
   private static final long MONTH_MS = Duration.ofDays(30).toMillis();
 
   private final Make make;
@@ -75,7 +80,7 @@ final class Slips implements AutoCloseable {
                     List.of(new NewTopic(PARTITION.topic(), Optional.of(1), Optional.empty())))
                 .all());
     int written = write(300, null);
-    kill(brokers.get(leader() - 1));
+    kill(brokers.get(partition().leader().id() - 1));
     return read(null) + " of " + written;
   }
 
@@ -201,6 +206,55 @@ final class Slips implements AutoCloseable {
     return read("billing") + " of " + written;
   }
 
+  String anUncleanElectionPassesOverTheLeader() throws Exception {
+    List<BrokerSettings> brokers = cluster(2);
+    create(Map.of("unclean.leader.election.enable", "true"), 1, 2);
+    stop(brokers.get(1));
+    int written = write(100, null);
+    kill(brokers.get(0));
+    start(brokers.get(1));
+    Eventually.holds(() -> inSync().equals(List.of(2)), this::inSync);
+    start(brokers.get(0));
+    Eventually.holds(() -> inSync().size() == 2, this::inSync);
+    stop(brokers.get(0));
+    long kept = 0;
+    try (Stream<Path> files = Files.walk(brokers.get(0).dataFolder())) {
+      for (Path file : files.filter(it -> it.toString().endsWith(".log")).toList()) {
+        kept +=
+            Pattern.compile(VALUE).matcher(Files.readString(file, ISO_8859_1)).results().count();
+      }
+    }
+    return kept + " of " + written + " are still on its disk";
+  }
+
+  String anOnlyReplicaIsLost() throws Exception {
+    BrokerSettings broker = single();
+    start(broker);
+    create(Map.of(), 1);
+    write(100, null);
+    admin(
+        it ->
+            it.alterConsumerGroupOffsets("billing", Map.of(PARTITION, new OffsetAndMetadata(100)))
+                .all());
+    stop(broker);
+    Folders.delete(broker.dataFolder().resolve(PARTITION.toString()));
+    start(broker);
+    int written = write(150, null);
+    Command kcat =
+        Command.run(
+            "",
+            List.of(
+                "kcat",
+                "-b",
+                String.join(",", servers),
+                "-q",
+                "-e",
+                "-G",
+                "billing",
+                PARTITION.topic()));
+    return kcat.output().lines().filter(VALUE::equals).count() + " of " + written;
+  }
+
   /** Stands in for a broker that has run all the while, so that its clock has not leapt. */
   private static void trustClock(BrokerSettings broker) throws IOException {
     Path record = broker.dataFolder().resolve("last-run.properties");
@@ -314,13 +368,19 @@ final class Slips implements AutoCloseable {
     admin(it -> it.createTopics(List.of(topic)).all());
   }
 
-  private int leader() throws Exception {
+  private TopicPartitionInfo partition() throws Exception {
     return admin(it -> it.describeTopics(List.of(PARTITION.topic())).allTopicNames())
         .get(PARTITION.topic())
         .partitions()
-        .getFirst()
-        .leader()
-        .id();
+        .getFirst();
+  }
+
+  private List<Integer> inSync() {
+    try {
+      return partition().isr().stream().map(it -> it.id()).toList();
+    } catch (Exception e) {
+      throw new AssertionError(e);
+    }
   }
 
   /** Retention has run once it has deleted the record of a topic that keeps nothing. */
@@ -351,7 +411,7 @@ final class Slips implements AutoCloseable {
     for (int i = 0; i < count; i++) {
       var _ =
           producer.send(
-              new ProducerRecord<>(topic, 0, timestampMs, null, new byte[10]),
+              new ProducerRecord<>(topic, 0, timestampMs, null, VALUE.getBytes(ISO_8859_1)),
               (_, failure) -> acknowledged.addAndGet(failure == null ? 1 : 0));
     }
     producer.close(Duration.ofSeconds(10));
