@@ -110,6 +110,7 @@ class FailoverOffsetsTest {
     both.link("t");
     new Topics(both.source).deleteRecords("t", 3);
     both.cluster.await(() -> both.progress().stream().anyMatch(it -> it.logStartOffset() == 3));
+    both.passMs(1_000); // for the follower to learn that
     both.killSource();
     both.cluster.kill(2);
     WireClient first = both.cluster.connect(1);

@@ -369,7 +369,11 @@ final class LinkedClusters {
 
   /** Commits at the destination, in a transaction that stays open. */
   TransactionalProducer beginCommit(String group, String topic, long offset) {
-    var producer = new TransactionalProducer(cluster.world(), destination, "copier");
+    var find = new FindCoordinatorRequest().key("copier").keyType((byte) 1);
+    cluster.await(() -> destination.<FindCoordinatorResponse>ask(3, find).errorCode() == 0);
+    WireClient coordinator =
+        cluster.connect(destination.<FindCoordinatorResponse>ask(3, find).nodeId());
+    var producer = new TransactionalProducer(cluster.world(), coordinator, "copier");
     var partition = new TxnOffsetCommitRequestPartition().committedOffset(offset);
     var request =
         new TxnOffsetCommitRequest()

@@ -73,6 +73,8 @@ public final class Heartbeats {
   private @Nullable List<Uuid> cordoned;
 
   private boolean isLeaving;
+  private Supplier<CompletionStage<Void>> preparation = Stages::done;
+  private @Nullable Task leaveDeadline;
   private boolean isFailing;
   private boolean isReplaced;
 
@@ -82,6 +84,9 @@ public final class Heartbeats {
 
     /** Whether it can't serve new partitions, and should be fenced. */
     boolean hasGivenUp();
+
+    /** Whether a slow replica has left since the shutdown was prepared. */
+    boolean mustPrepareAgain();
 
     /** Hands over to these brokers wherever they are the preferred replica. */
     void returnLeadership(Set<Integer> brokers);
@@ -202,14 +207,20 @@ public final class Heartbeats {
     if (isAlone || !inService.isDone()) {
       end();
     } else {
-      Stages.runAfter(areOverdue() ? Stages.done() : Stages.attempt(preparation), this::askToLeave);
+      this.preparation = preparation;
+      prepareToLeave();
     }
     return left;
   }
 
+  private void prepareToLeave() {
+    isLeaving = false;
+    Stages.runAfter(areOverdue() ? Stages.done() : Stages.attempt(preparation), this::askToLeave);
+  }
+
   private void askToLeave() {
     isLeaving = true;
-    tasks.timer("controlled shutdown", this::end).runIn(MAX_LEAVE_MS);
+    leaveDeadline = tasks.timer("controlled shutdown", this::end).runIn(MAX_LEAVE_MS);
     beats.runNow();
   }
 
@@ -254,6 +265,9 @@ public final class Heartbeats {
     returns.filter(it -> !it.isEmpty()).ifPresent(broker::returnLeadership);
     if (answer.shouldShutDown()) {
       end();
+    } else if (isLeaving && isSeenInService() && !areOverdue() && broker.mustPrepareAgain()) {
+      Objects.requireNonNull(leaveDeadline).cancel();
+      prepareToLeave();
     } else if (isLeaving || !(isSeenInService() || request.wantFence())) {
       // A controller that is slow to act is not helped by more requests.
       long pauseMs = soonMs;

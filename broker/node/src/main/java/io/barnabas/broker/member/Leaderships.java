@@ -9,10 +9,8 @@ import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.election.BrokerReport;
 import io.barnabas.metadata.election.Elections;
-import io.barnabas.metadata.election.Remainder;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
-import io.barnabas.metadata.image.ReplicaSet;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.IsrChangeReason;
 import io.barnabas.replication.HandOver;
@@ -41,6 +39,9 @@ final class Leaderships implements Heartbeats.Broker {
   /** How many of this broker's fetchers have lost each leader. */
   private final Map<Integer, Integer> unreachable = new TreeMap<>();
 
+  /** Whether the shutdown has waited for slow replicas. It does so once. */
+  private boolean hasWaited;
+
   Leaderships(BrokerConfig config, ClusterMember member) {
     this.config = config;
     this.member = member;
@@ -53,12 +54,18 @@ final class Leaderships implements Heartbeats.Broker {
 
   @Override
   public BrokerReport report() {
-    return new BrokerReport(member.slowDisks().isAnyAvoided(), new TreeSet<>(unreachable.keySet()));
+    return new BrokerReport(
+        member.slowDisks().isAnyAvoided(), !hasWaited, new TreeSet<>(unreachable.keySet()));
   }
 
   @Override
   public boolean hasGivenUp() {
     return member.slowDisks().hasLostMetadata();
+  }
+
+  @Override
+  public boolean mustPrepareAgain() {
+    return !hasWaited && !partitionsThatNeed().isEmpty();
   }
 
   @Override
@@ -83,12 +90,13 @@ final class Leaderships implements Heartbeats.Broker {
     Shard home = member.home();
     member.slowDisks().onStopping();
     long untilNs = home.clock().monotonicNs() + MILLISECONDS.toNanos(RETURN_MS);
-    Set<TopicPartition> awaited = partitionsThatNeed(true);
+    Set<TopicPartition> awaited = partitionsThatNeed();
+    hasWaited |= !awaited.isEmpty();
     return Stages.repeat(
             home,
             () -> {
               if (!awaited.isEmpty()) {
-                awaited.retainAll(partitionsThatNeed(false));
+                awaited.retainAll(partitionsThatNeed());
               }
               return awaited.isEmpty() || home.clock().monotonicNs() - untilNs > 0
                   ? CompletableFuture.completedStage(false)
@@ -106,24 +114,14 @@ final class Leaderships implements Heartbeats.Broker {
         .thenAccept(_ -> {});
   }
 
-  /** Those that can't spare this broker, while a replica on another running broker is out. */
-  private Set<TopicPartition> partitionsThatNeed(boolean isSuspended) {
+  private Set<TopicPartition> partitionsThatNeed() {
     ClusterImage image = member.controller().image();
     Elections elections = new Elections(config, image);
     Set<TopicPartition> found = new HashSet<>();
     for (TopicImage topic : image.topics().all()) {
-      for (int number = 0; number < topic.partitions().size(); number++) {
-        ReplicaSet set = topic.partitions().get(number).replicaSet();
-        if (set.isr().contains(config.nodeId())
-            && set.replicas().stream()
-                .filter(it -> !set.isr().contains(it) && elections.isInService(it))
-                .anyMatch(
-                    it ->
-                        !isSuspended || set.directoryOf(it).equals(ReplicaSet.SUSPENDED_DIRECTORY))
-            && !elections.canSpare(topic, number, config.nodeId(), _ -> true, Remainder.TWO)) {
-          found.add(new TopicPartition(topic.name(), number));
-        }
-      }
+      elections
+          .partitionsThatNeed(config.nodeId(), topic)
+          .forEach(it -> found.add(new TopicPartition(topic.name(), it)));
     }
     return found;
   }

@@ -48,7 +48,8 @@ public final class TransactionalProducer {
     this.id = id;
     client.ask(3, new FindCoordinatorRequest().key(id).keyType(TRANSACTION));
     InitProducerIdResponse found = init();
-    while (found.errorCode() != 0) {
+    for (int tries = 0; found.errorCode() != 0; tries++) {
+      assertThat(tries).as("InitProducerId fails with %d", found.errorCode()).isLessThan(10_000);
       world.runFor(10_000_000); // its coordinator is being loaded
       found = init();
     }

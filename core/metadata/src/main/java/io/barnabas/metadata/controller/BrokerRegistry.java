@@ -6,6 +6,7 @@ import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.controller.node.FeatureSupport;
 import io.barnabas.metadata.controller.node.ReplicaDirectories;
 import io.barnabas.metadata.controller.node.TopicFeatureRules;
+import io.barnabas.metadata.election.BrokerReport;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
@@ -187,7 +188,7 @@ record BrokerRegistry(Elections elections, ClusterImage image, int loneNodeId) {
           ? List.of()
           : with(change(broker).fenced(CLEARED), elections.withBroker(broker.id()));
     }
-    if (!wantsToLeave) {
+    if (!wantsToLeave || isEarly(broker, request)) {
       return List.of();
     }
     List<Message> handedOver = elections.withoutBroker(broker.id());
@@ -197,6 +198,15 @@ record BrokerRegistry(Elections elections, ClusterImage image, int loneNodeId) {
     }
     boolean mustWait = request.wantShutDown() && !request.wantFence() && !handedOver.isEmpty();
     return with(mustWait ? change : change.fenced(SET), handedOver);
+  }
+
+  /** A slow replica may have left just before the shutdown, unseen by the stopping broker. */
+  private boolean isEarly(BrokerRegistration broker, BrokerHeartbeatRequest request) {
+    return !request.wantFence()
+        && !broker.isInControlledShutdown()
+        && BrokerReport.in(request).filter(BrokerReport::isPatient).isPresent()
+        && image.topics().all().stream()
+            .anyMatch(it -> elections.partitionsThatNeed(broker.id(), it).findAny().isPresent());
   }
 
   private static BrokerRegistrationChangeRecord change(BrokerRegistration broker) {

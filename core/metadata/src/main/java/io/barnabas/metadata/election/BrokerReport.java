@@ -15,18 +15,24 @@ import java.util.TreeSet;
  * reads it.
  *
  * @param unreachable the leaders from which the broker can't fetch
+ * @param isPatient whether its shutdown is to wait for a replica that has left an ISR unseen
  */
-public record BrokerReport(boolean hasSlowDisk, Set<Integer> unreachable) {
+public record BrokerReport(boolean hasSlowDisk, boolean isPatient, Set<Integer> unreachable) {
   private static final int TAG = 10_002;
   private static final int RETURNS_TAG = 10_000;
 
   public RawTaggedField field() {
-    return new RawTaggedField(TAG, encode(hasSlowDisk ? 1 : 0, unreachable));
+    return new RawTaggedField(
+        TAG, encode((hasSlowDisk ? 1 : 0) | (isPatient ? 2 : 0), unreachable));
   }
 
   public static Optional<BrokerReport> in(BrokerHeartbeatRequest heartbeat) {
     return content(heartbeat.unknownTaggedFields(), TAG)
-        .map(it -> new BrokerReport((it.get() & 1) != 0, ids(it)));
+        .map(
+            it -> {
+              byte flags = it.get();
+              return new BrokerReport((flags & 1) != 0, (flags & 2) != 0, ids(it));
+            });
   }
 
   /**

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,6 +138,22 @@ public final class Elections {
       case MINIMUM -> others >= minimum;
       case ONE -> others >= 1;
     };
+  }
+
+  /**
+   * The partitions that can't spare a broker, while a replica on another running broker is out of
+   * sync.
+   */
+  public IntStream partitionsThatNeed(int broker, TopicImage topic) {
+    return IntStream.range(0, topic.partitions().size())
+        .filter(
+            number -> {
+              ReplicaSet set = topic.partitions().get(number).replicaSet();
+              return set.isr().contains(broker)
+                  && set.replicas().stream()
+                      .anyMatch(it -> !set.isr().contains(it) && isInService(it))
+                  && !canSpare(topic, number, broker, _ -> true, Remainder.TWO);
+            });
   }
 
   private int minimumOf(TopicImage topic, int number) {

@@ -26,6 +26,12 @@ class AvailabilitySimulationTest {
     SeedRange.fromProperties(4, 100).run("AvailabilitySimulationTest", new HiccupSimulation());
   }
 
+  /** A slow replica leaves the ISR while its leader's request to shut down is under way. */
+  @Test
+  void aShutdownWaitsForAReplicaThatHasJustLeft() {
+    new SeedRange(7_700_565, 1).run("AvailabilitySimulationTest", new OrdinaryDays());
+  }
+
   @Test
   @Tag("long")
   void aSlowReplicaThatLeavesTheLeaderAloneIsFound() throws ReflectiveOperationException {
