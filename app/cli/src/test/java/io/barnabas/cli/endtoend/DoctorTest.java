@@ -157,7 +157,10 @@ class DoctorTest {
       String unclean = " --config unclean.leader.election.enable=true";
       for (String topic :
           List.of(
-              "single" + unclean, "lax" + two + 1, "hasty" + two + 2 + unclean, "safe" + two + 2)) {
+              "single --replication-factor 1" + unclean,
+              "lax" + two + 1,
+              "hasty" + two + 2 + unclean,
+              "safe" + two + 2)) {
         assertThat(broker.run(TopicsCommand::new, "--create --topic " + topic).exitCode()).isZero();
       }
       ToolRun run = doctor(broker.server());

@@ -373,7 +373,8 @@ final class Restore {
         .thenRun(() -> hasLost |= marker.isSet())
         .thenCompose(
             _ -> needsFolder ? storage.onLane(it -> it.exists(folder)) : completedStage(true))
-        .thenAccept(exists -> isSuspect |= marker.isSet() || !exists)
+        // A crash may take the folder of a partition that has never had a record.
+        .thenAccept(exists -> isSuspect |= marker.isSet() || (!exists && isKept()))
         .thenCompose(
             _ -> remote != null && remote.isRestored(life.identity()) ? download() : Stages.done());
   }
