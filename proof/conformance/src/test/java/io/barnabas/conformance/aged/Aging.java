@@ -148,12 +148,12 @@ enum Aging {
     log.compact();
   }
 
+  /** Age counts from the arrival at the earliest, so the records that stay are dated ahead. */
   private static void expired(AgedLog log) {
-    log.shiftTime(-4);
     log.write(0, 50);
     log.shiftTime(4);
     log.write(50, 100);
-    log.set("retention.ms", "3600000");
+    log.set("retention.ms", "1000");
     log.startsAt(50);
   }
 }

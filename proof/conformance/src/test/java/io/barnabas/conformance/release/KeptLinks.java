@@ -226,6 +226,8 @@ final class KeptLinks {
         link ->
             link.withObjectProperty("settings")
                 .putIfAbsent("mirror.source.lock.enable", TextNode.valueOf("true")));
+    // The old tool reported the default for a setting that no saved link has.
+    released.forEach(link -> link.withObjectProperty("settings").put("mirror.schemas.enable", ""));
     Map<String, Object> kept = stored(released);
     JsonNode links = describe();
     Map<String, Object> found = stored(links);

@@ -107,6 +107,7 @@ final class KeptPoints {
   void writeOnAndCheck(int round) throws Exception {
     var control = new TopicPartition("expired-" + round, 0);
     writeExpired(control.topic());
+    cluster.setConfig(control.topic(), "retention.ms", "1"); // their age counts from their arrival
     Eventually.holds(
         () -> cluster.offset(control, OffsetSpec.earliest()) == EARLY.size(),
         () -> "retention has not run");
