@@ -173,7 +173,7 @@ final class ControllerEndpoint implements ClusterMember.Door {
         new WatchedService(
             new ClientService(table, this::metricsOf, audit),
             id -> home.execute(() -> sessions.onConnectionClosed(id)));
-    balance = LeaderBalance.start(home, controller, config.cluster(), sessions);
+    balance = LeaderBalance.start(home, controller, config.cluster());
     OtherBrokers brokers = new OtherBrokers(config, List.of(home), network.toBrokers(), image::get);
     controller.addListener((before, after, _) -> brokers.onImage(before, after));
     balancer =

@@ -17,8 +17,8 @@ public enum IsrChangeReason {
   /** Either the leader or some followers leave the ISR, because these can't reach it. */
   CUT(10_001, "its followers can't fetch from this broker"),
 
-  /** The preferred replica takes over. The ISR stays as it is. */
-  RETURN(10_002, "its preferred replica is back");
+  /** The preferred replica takes over. That may complete a reassignment. */
+  RETURN(10_002, "another replica is preferred");
 
   private final int tag;
   private final String text;

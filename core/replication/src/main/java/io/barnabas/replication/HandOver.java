@@ -160,7 +160,7 @@ public final class HandOver {
         || isDone
         || nowNs - notBeforeNs < 0
         || followersEnd() < 0
-        || inSync.isBelowMinimum()
+        || (inSync.isBelowMinimum() && reason != IsrChangeReason.RETURN)
         || !replica.world().inSyncChanges().mayPropose(reason)) {
       return CompletableFuture.completedStage(OptionalLong.empty());
     }

@@ -35,7 +35,8 @@ public record AlteredPartitions(
   /** A lag time that the operator has set holds for followers that are cut off too. */
   @Override
   public boolean mayPropose(IsrChangeReason reason) {
-    return heartbeats.areReportsRead()
+    // A reassignment that waits for its leader must also end if Kafka's controller takes over.
+    return (heartbeats.areReportsRead() || reason == IsrChangeReason.RETURN)
         && !heartbeats.areOverdue()
         && !(reason == IsrChangeReason.CUT && config.sets("replica.lag.time.max.ms"));
   }

@@ -10,6 +10,7 @@ import io.barnabas.environment.Tasks;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.election.BrokerReport;
+import io.barnabas.metadata.election.PartitionId;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
@@ -21,7 +22,6 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -88,8 +88,8 @@ public final class Heartbeats {
     /** Whether a slow replica has left since the shutdown was prepared. */
     boolean mustPrepareAgain();
 
-    /** Hands over to these brokers wherever they are the preferred replica. */
-    void returnLeadership(Set<Integer> brokers);
+    /** Hands over these partitions, and those that a reassignment takes from this broker. */
+    void handOver(List<PartitionId> asked);
   }
 
   public Heartbeats(Shard home, ControllerLink controller, BrokerConfig config, Broker broker) {
@@ -260,9 +260,9 @@ public final class Heartbeats {
         controller instanceof ActiveController active
             ? active.contactNs()
             : home.clock().monotonicNs();
-    Optional<Set<Integer>> returns = BrokerReport.returnsIn(answer);
-    areReportsRead = returns.isPresent();
-    returns.filter(it -> !it.isEmpty()).ifPresent(broker::returnLeadership);
+    Optional<List<PartitionId>> handOvers = BrokerReport.handOversIn(answer);
+    areReportsRead = handOvers.isPresent();
+    broker.handOver(handOvers.orElse(List.of()));
     if (answer.shouldShutDown()) {
       end();
     } else if (isLeaving && isSeenInService() && !areOverdue() && broker.mustPrepareAgain()) {

@@ -308,6 +308,7 @@ public final class ClusterMember {
     new PeerAddresses(config, network.toBrokers()).follow(controller);
     controller.addListener((_, _, _) -> client.referrals().expire());
     controller.addListener(local.host(controller.image(), features));
+    controller.addListener((_, after, delta) -> leaderships.onImage(after, delta));
   }
 
   private StrayLogs strays(ClusterImage image) {

@@ -9,12 +9,18 @@ import io.barnabas.environment.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.election.BrokerReport;
 import io.barnabas.metadata.election.Elections;
+import io.barnabas.metadata.election.PartitionId;
+import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicDelta;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.IsrChangeReason;
 import io.barnabas.replication.HandOver;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -38,6 +44,9 @@ final class Leaderships implements Heartbeats.Broker {
 
   /** How many of this broker's fetchers have lost each leader. */
   private final Map<Integer, Integer> unreachable = new TreeMap<>();
+
+  /** The partitions whose reassignments wait only for this leader's hand-over. */
+  private final Set<PartitionId> movingAway = new LinkedHashSet<>();
 
   /** Whether the shutdown has waited for slow replicas. It does so once. */
   private boolean hasWaited;
@@ -69,20 +78,41 @@ final class Leaderships implements Heartbeats.Broker {
   }
 
   @Override
-  public void returnLeadership(Set<Integer> brokers) {
-    for (TopicImage topic : member.controller().image().topics().all()) {
-      for (int number = 0; number < topic.partitions().size(); number++) {
-        PartitionImage partition = topic.partitions().get(number);
-        int preferred = partition.replicas().getFirst();
-        if (partition.leader() == config.nodeId()
-            && brokers.contains(preferred)
-            && partition.isr().contains(preferred)) {
-          member
-              .partitions()
-              .handOver(new TopicPartition(topic.name(), number), IsrChangeReason.RETURN, true);
+  public void handOver(List<PartitionId> asked) {
+    asked.forEach(this::handOver);
+    movingAway.removeIf(it -> !isMovingAway(member.controller().image(), it));
+    movingAway.forEach(this::handOver);
+  }
+
+  private void handOver(PartitionId id) {
+    TopicImage topic = member.controller().image().topics().find(id.topicId());
+    if (topic != null) {
+      member
+          .partitions()
+          .handOver(new TopicPartition(topic.name(), id.number()), IsrChangeReason.RETURN, true);
+    }
+  }
+
+  /** To be called once the partitions have got the image. */
+  void onImage(ClusterImage image, ImageDelta delta) {
+    for (TopicDelta topic : delta.topics().changed()) {
+      for (int number : topic.changedPartitions()) {
+        PartitionId id = new PartitionId(topic.id(), number);
+        if (isMovingAway(image, id)) {
+          movingAway.add(id);
+          handOver(id);
         }
       }
     }
+  }
+
+  private boolean isMovingAway(ClusterImage image, PartitionId id) {
+    TopicImage topic = image.topics().find(id.topicId());
+    PartitionImage partition = topic == null ? null : topic.partition(id.number());
+    return partition != null
+        && partition.leader() == config.nodeId()
+        && partition.replicaSet().removing().contains(config.nodeId())
+        && ReplicaPlan.of(partition).isReached(partition.isr());
   }
 
   /** Lets slow replicas rejoin where this broker will be missed, and the followers catch up. */

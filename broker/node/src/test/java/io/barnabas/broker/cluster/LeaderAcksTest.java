@@ -6,6 +6,12 @@ import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
+import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
+import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
+import io.barnabas.protocol.message.ElectLeadersRequest;
+import io.barnabas.protocol.message.ElectLeadersResponse;
+import io.barnabas.protocol.message.ElectLeadersResponse.PartitionResult;
 import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.simulated.SimulatedLink;
 import java.util.List;
@@ -16,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Broker 1 leads a topic that is written with acks=1. Clients still reach it while it is cut off
@@ -150,5 +157,67 @@ class LeaderAcksTest {
 
     topic.cluster.await(() -> topic.partition().leader() == 1);
     topic.assertHealed();
+  }
+
+  private void reassign(Integer... replicas) {
+    var partition = new ReassignablePartition().replicas(List.of(replicas));
+    var wish = new ReassignableTopic().name("t").partitions(List.of(partition));
+    topic.cluster.connect(4).ask(0, new AlterPartitionReassignmentsRequest().topics(List.of(wish)));
+  }
+
+  private PartitionResult electPreferred() {
+    ElectLeadersResponse response =
+        topic.cluster.connect(4).ask(2, new ElectLeadersRequest().topicPartitions(null));
+    return response.replicaElectionResults().getFirst().partitionResult().getFirst();
+  }
+
+  @Test
+  void anOperatorsElectionWaitsForTheFollowers() {
+    reassign(2, 1, 3);
+    burstOverSlowLinks(1);
+
+    assertThat(electPreferred().errorCode()).isZero();
+
+    topic.assertHealed();
+    assertThat(topic.partition().leader()).isEqualTo(2);
+  }
+
+  @Test
+  void anOperatorsElectionFailsIfTheSuccessorCannotGetTheRecords() {
+    reassign(2, 1, 3);
+    List<SimulatedLink> links = cutOff(false);
+    produce(10, 10);
+
+    PartitionResult result = electPreferred();
+
+    assertThat(result.errorCode()).isEqualTo(ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE.code());
+    assertThat(result.errorMessage()).contains("acknowledged");
+    links.forEach(SimulatedLink::heal);
+    topic.assertHealed();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4})
+  void aReassignmentRemovesTheLeaderOnceItsSuccessorHasEverything(int other) {
+    burstOverSlowLinks(1);
+
+    reassign(2, other);
+    produce(30, 100);
+
+    topic.cluster.await(() -> topic.partition().replicas().equals(List.of(2, other)));
+    topic.pass(20);
+    assertThat(topic.read(2)).isEqualTo(topic.acknowledged);
+  }
+
+  @Test
+  void aReassignmentThatWaitsForItsLeaderEndsWithThatLeadersDeath() {
+    var directories = topic.partition().replicaSet().directories();
+    burstOverSlowLinks(1);
+    reassign(2, 3);
+
+    topic.kill(1);
+
+    assertThat(topic.partition().replicas()).containsExactly(2, 3);
+    assertThat(topic.partition().replicaSet().directories()).isEqualTo(directories.subList(1, 3));
   }
 }

@@ -11,7 +11,6 @@ import io.barnabas.metadata.ControllerResult;
 import io.barnabas.metadata.MetadataStoreException;
 import io.barnabas.metadata.controller.node.QuorumFeatures;
 import io.barnabas.metadata.election.BrokerReports;
-import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.ImageDifference;
@@ -193,11 +192,6 @@ public final class Controller implements ControllerLink {
     return image;
   }
 
-  /** The rules for elections on the current image. */
-  public Elections elections() {
-    return new Elections(handler.broker(), image);
-  }
-
   /** What elections go by, beside the image. */
   public BrokerReports reports() {
     return handler.reports();
@@ -253,11 +247,15 @@ public final class Controller implements ControllerLink {
       lastChange = response;
       return response;
     }
-    return command instanceof Command.UpdateFeatures update
-        ? (CompletionStage<R>)
-            new QuorumFeatures(store, it -> submitUnreviewed(new Command.UpdateFeatures(it)))
-                .update(update.request())
-        : submitUnreviewed(command);
+    CompletionStage<?> response =
+        switch (command) {
+          case Command.UpdateFeatures update ->
+              new QuorumFeatures(store, it -> submitUnreviewed(new Command.UpdateFeatures(it)))
+                  .update(update.request());
+          case Command.ElectLeaders election -> HandOvers.elect(shard, this, election);
+          default -> submitUnreviewed(command);
+        };
+    return (CompletionStage<R>) response;
   }
 
   private static boolean changesTopicsOrConfigs(Command<?> command) {

@@ -98,6 +98,9 @@ final class LeaderChoice {
     if (isAsWanted) {
       throw refusal(ErrorCode.ELECTION_NOT_NEEDED);
     }
+    if (isPreferred && elections.awaitsHandOver(topic, number)) {
+      throw new RefusedException(ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE, HandOvers.PENDING);
+    }
     Optional<PartitionChangeRecord> change =
         isPreferred ? elections.preferred(topic, number) : elections.unclean(topic, number);
     return change.orElseThrow(

@@ -4,7 +4,9 @@ import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerHeartbeatResponse;
 import io.barnabas.protocol.primitive.RawTaggedField;
 import io.barnabas.protocol.primitive.TaggedFields;
+import io.barnabas.protocol.primitive.Uuid;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,15 +21,19 @@ import java.util.TreeSet;
  */
 public record BrokerReport(boolean hasSlowDisk, boolean isPatient, Set<Integer> unreachable) {
   private static final int TAG = 10_002;
-  private static final int RETURNS_TAG = 10_000;
+  private static final int HAND_OVERS_TAG = 10_000;
+  private static final int PARTITION_BYTES = 2 * Long.BYTES + Integer.BYTES;
 
   public RawTaggedField field() {
-    return new RawTaggedField(
-        TAG, encode((hasSlowDisk ? 1 : 0) | (isPatient ? 2 : 0), unreachable));
+    ByteBuffer bytes = ByteBuffer.allocate(1 + Integer.BYTES * unreachable.size());
+    bytes.put((byte) ((hasSlowDisk ? 1 : 0) | (isPatient ? 2 : 0)));
+    unreachable.stream().sorted().forEach(bytes::putInt);
+    return new RawTaggedField(TAG, bytes.flip());
   }
 
   public static Optional<BrokerReport> in(BrokerHeartbeatRequest heartbeat) {
-    return content(heartbeat.unknownTaggedFields(), TAG)
+    return TaggedFields.find(heartbeat.unknownTaggedFields(), TAG)
+        .filter(ByteBuffer::hasRemaining)
         .map(
             it -> {
               byte flags = it.get();
@@ -39,25 +45,29 @@ public record BrokerReport(boolean hasSlowDisk, boolean isPatient, Set<Integer> 
    * The controller's response to a report. It shows that the controller knows {@link
    * io.barnabas.protocol.IsrChangeReason}.
    *
-   * @param returns the brokers to which this one is to give their preferred leaderships back
+   * @param handOvers the partitions that the broker is to hand over to their preferred replicas
    */
-  public static RawTaggedField reply(Set<Integer> returns) {
-    return new RawTaggedField(RETURNS_TAG, encode(0, returns));
+  public static RawTaggedField reply(Set<PartitionId> handOvers) {
+    ByteBuffer bytes = ByteBuffer.allocate(PARTITION_BYTES * handOvers.size());
+    for (PartitionId it : handOvers) {
+      bytes.putLong(it.topicId().mostSignificantBits());
+      bytes.putLong(it.topicId().leastSignificantBits()).putInt(it.number());
+    }
+    return new RawTaggedField(HAND_OVERS_TAG, bytes.flip());
   }
 
   /** Empty if the controller has ignored the report. */
-  public static Optional<Set<Integer>> returnsIn(BrokerHeartbeatResponse response) {
-    return content(response.unknownTaggedFields(), RETURNS_TAG).map(it -> ids(it.position(1)));
-  }
-
-  private static ByteBuffer encode(int flags, Set<Integer> brokers) {
-    ByteBuffer bytes = ByteBuffer.allocate(1 + Integer.BYTES * brokers.size()).put((byte) flags);
-    brokers.stream().sorted().forEach(bytes::putInt);
-    return bytes.flip();
-  }
-
-  private static Optional<ByteBuffer> content(List<RawTaggedField> fields, int tag) {
-    return TaggedFields.find(fields, tag).filter(ByteBuffer::hasRemaining);
+  public static Optional<List<PartitionId>> handOversIn(BrokerHeartbeatResponse response) {
+    return TaggedFields.find(response.unknownTaggedFields(), HAND_OVERS_TAG)
+        .map(
+            bytes -> {
+              List<PartitionId> partitions = new ArrayList<>();
+              while (bytes.remaining() >= PARTITION_BYTES) {
+                Uuid topicId = new Uuid(bytes.getLong(), bytes.getLong());
+                partitions.add(new PartitionId(topicId, bytes.getInt()));
+              }
+              return partitions;
+            });
   }
 
   private static Set<Integer> ids(ByteBuffer bytes) {

@@ -3,18 +3,25 @@ package io.barnabas.metadata.election;
 import io.barnabas.environment.Clock;
 import io.barnabas.metadata.image.PartitionImage;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
-/** The last report of each broker to the active controller. Confined to the controller's shard. */
+/**
+ * The last report of each broker to the active controller, and the hand-overs that the response to
+ * its next one will ask for. Confined to the controller's shard.
+ */
 public final class BrokerReports {
   /** A broker whose report is older than a heartbeat may be dead itself. */
   private static final long FRESH_NS = 3_000_000_000L;
 
   private final Clock clock;
   private final Map<Integer, Received> byBroker = new HashMap<>();
+  private final Map<Integer, Set<PartitionId>> handOvers = new HashMap<>();
 
   private record Received(BrokerReport report, long timeNs) {}
 
@@ -28,8 +35,18 @@ public final class BrokerReports {
 
   public void retain(IntPredicate brokers) {
     byBroker.keySet().removeIf(it -> !brokers.test(it));
+    handOvers.keySet().retainAll(byBroker.keySet());
   }
 
+  public void askForHandOver(int leader, PartitionId partition) {
+    handOvers.computeIfAbsent(leader, _ -> new LinkedHashSet<>()).add(partition);
+  }
+
+  public Set<PartitionId> takeHandOvers(int leader) {
+    return Objects.requireNonNullElse(handOvers.remove(leader), Set.of());
+  }
+
+  /** Kafka's brokers send no reports, and can't hand over. */
   public boolean hasReported(int broker) {
     return byBroker.containsKey(broker);
   }

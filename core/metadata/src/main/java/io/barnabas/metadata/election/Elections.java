@@ -83,8 +83,7 @@ public final class Elections {
       return Optional.empty();
     }
     List<Integer> rest = PartitionElection.without(partition.isr(), broker);
-    return PartitionElection.decide(
-        topic.id(), number, partition, rest, rules(topic, allBut(broker), forgetful));
+    return decide(topic, number, partition, rest, rules(topic, allBut(broker), forgetful));
   }
 
   /**
@@ -113,11 +112,13 @@ public final class Elections {
                   ? ElectionRules.NOBODY
                   : broker.id());
     } else if (before.leader() == PartitionImage.NO_LEADER) {
-      election =
-          PartitionElection.decide(
-              topic.id(), number, before.changedBy(move), before.isr(), rules(topic));
+      election = decide(topic, number, before.changedBy(move), before.isr(), rules(topic));
     }
-    return isMoved ? Optional.of(election.orElse(move).directories(directories)) : election;
+    return isMoved
+        ? election
+            .map(it -> withDirectories(before.changedBy(move), it.directories(directories)))
+            .or(() -> Optional.of(move))
+        : election;
   }
 
   /**
@@ -219,8 +220,7 @@ public final class Elections {
         PartitionImage partition = topic.partitions().get(number);
         if (isAffected.test(partition)) {
           rules = rules == null ? rulesOf.apply(topic) : rules;
-          PartitionElection.decide(topic.id(), number, partition, inSync.apply(partition), rules)
-              .ifPresent(changes::add);
+          decide(topic, number, partition, inSync.apply(partition), rules).ifPresent(changes::add);
         }
       }
     }
@@ -236,6 +236,14 @@ public final class Elections {
   /** The change that makes the first of the replicas the leader, if it is in sync. */
   public Optional<PartitionChangeRecord> preferred(TopicImage topic, int number) {
     return elect(topic, number, rules(topic).preferringFirst());
+  }
+
+  /** Whether the preferred replica could lead, once the living leader has handed over. */
+  public boolean awaitsHandOver(TopicImage topic, int number) {
+    PartitionImage partition = topic.partitions().get(number);
+    return partition.leader() != partition.replicas().getFirst()
+        && rules(topic).awaitsHandOverOf(partition)
+        && preferred(topic, number).isPresent();
   }
 
   /** The change that gives a partition a leader at any price. */
@@ -278,10 +286,21 @@ public final class Elections {
     return broker == null ? ReplicaSet.MIGRATING_DIRECTORY : broker.directoryOfNewReplica();
   }
 
-  private static Optional<PartitionChangeRecord> elect(
-      TopicImage topic, int number, ElectionRules rules) {
+  private Optional<PartitionChangeRecord> elect(TopicImage topic, int number, ElectionRules rules) {
     PartitionImage partition = topic.partitions().get(number);
-    return PartitionElection.decide(topic.id(), number, partition, partition.isr(), rules);
+    return decide(topic, number, partition, partition.isr(), rules);
+  }
+
+  /** Any election can complete a reassignment that has waited for its leader. */
+  private Optional<PartitionChangeRecord> decide(
+      TopicImage topic,
+      int number,
+      PartitionImage before,
+      List<Integer> inSync,
+      ElectionRules rules) {
+    return PartitionElection.decide(
+            topic.id(), number, before, ReplicaPlan.of(before), inSync, rules)
+        .map(record -> withDirectories(before, record));
   }
 
   /** Whether a broker can lead now. */
@@ -298,7 +317,7 @@ public final class Elections {
     TopicConfig configs = EffectiveConfig.ofTopic(statics, image, topic.name());
     return new ElectionRules(
         inService,
-        id -> reports != null && reports.hasSlowDisk(id),
+        reports,
         forgetful,
         plan -> leadersMinimum(configs.minInSync(), plan),
         keepsEligible,

@@ -28,7 +28,12 @@ final class PartitionElection {
       PartitionImage before, ReplicaPlan plan, List<Integer> inSync, ElectionRules rules) {
     this.before = before;
     this.rules = rules;
-    this.plan = plan.progressed(inSync);
+    boolean keepsLeader =
+        plan.removing().contains(before.leader())
+            && inSync.contains(before.leader())
+            && !rules.prefersFirst()
+            && rules.awaitsHandOverOf(before);
+    this.plan = keepsLeader ? plan : plan.progressed(inSync);
     this.isr = inSync.stream().filter(this.plan.replicas()::contains).toList();
     this.eligible = eligible();
   }
@@ -36,17 +41,9 @@ final class PartitionElection {
   /**
    * The record that changes the partition; empty where nothing changes.
    *
+   * @param plan the replicas that there are to be. If all of them are in sync, it is carried out,
+   *     unless it removes a leader that has yet to hand over.
    * @param inSync the replicas that are in sync from now on
-   */
-  static Optional<PartitionChangeRecord> decide(
-      Uuid topicId, int number, PartitionImage before, List<Integer> inSync, ElectionRules rules) {
-    return decide(topicId, number, before, ReplicaPlan.of(before), inSync, rules);
-  }
-
-  /**
-   * The same with other replicas.
-   *
-   * @param plan which there are to be; where all of them are in sync already, it is carried out
    */
   static Optional<PartitionChangeRecord> decide(
       Uuid topicId,
@@ -138,7 +135,7 @@ final class PartitionElection {
     }
     return replicas.stream()
         .filter(this::isFit)
-        .min(Comparator.comparing(rules.isSlow()::test))
+        .min(Comparator.comparing(rules::isSlow))
         .orElseGet(this::electUncleanly);
   }
 

@@ -52,10 +52,12 @@ public record ReplicaPlan(List<Integer> replicas, List<Integer> adding, List<Int
 
   /** The end of the way, if all that are wanted are in sync; else this one. */
   ReplicaPlan progressed(List<Integer> inSync) {
-    List<Integer> goal = goal();
-    return isUnderWay() && !goal.isEmpty() && inSync.containsAll(goal)
-        ? new ReplicaPlan(goal, List.of(), List.of())
-        : this;
+    return isReached(inSync) ? new ReplicaPlan(goal(), List.of(), List.of()) : this;
+  }
+
+  /** Whether a reassignment is under way, and all replicas that it keeps are in sync. */
+  public boolean isReached(List<Integer> inSync) {
+    return isUnderWay() && !goal().isEmpty() && inSync.containsAll(goal());
   }
 
   static List<Integer> without(List<Integer> some, List<Integer> others) {

@@ -3,7 +3,6 @@ package io.barnabas.metadata.session;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** The active controller's liveness state for one broker registration. */
 final class BrokerSession {
@@ -53,9 +52,6 @@ final class BrokerSession {
   private boolean isRefused;
 
   private long refusedMs;
-
-  /** The brokers to which this one is to give their preferred leaderships back. */
-  private Set<Integer> returns = new TreeSet<>();
 
   BrokerSession(long epoch) {
     this.epoch = epoch;
@@ -197,16 +193,6 @@ final class BrokerSession {
   /** Whether this broker has sent a heartbeat since another's listener began to refuse. */
   boolean hasOutlived(BrokerSession refused) {
     return isHeard() && sinceHeartbeatMs < refused.refusedMs;
-  }
-
-  void askToReturn(int preferred) {
-    returns.add(preferred);
-  }
-
-  Set<Integer> takeReturns() {
-    Set<Integer> taken = returns;
-    returns = new TreeSet<>();
-    return taken;
   }
 
   boolean hasApplied(long offset) {

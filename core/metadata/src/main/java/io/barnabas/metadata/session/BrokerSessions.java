@@ -262,7 +262,7 @@ public final class BrokerSessions {
                 it.shouldShutDown(it.shouldShutDown() && mayLeave(broker.id(), session))
                     .unknownTaggedFields(
                         report.stream()
-                            .map(_ -> BrokerReport.reply(session.takeReturns()))
+                            .map(_ -> BrokerReport.reply(reports.takeHandOvers(broker.id())))
                             .toList()));
   }
 
@@ -271,19 +271,6 @@ public final class BrokerSessions {
     for (int leader : report.unreachable()) {
       Optional.ofNullable(sessions.get(leader)).ifPresent(it -> fenceIfDead(leader, it));
     }
-  }
-
-  /**
-   * Has a leader hand over, with its next heartbeat, wherever another broker is preferred. Returns
-   * false if it can't do that, as Kafka's brokers can't.
-   */
-  boolean askToReturn(int leader, int preferred) {
-    BrokerSession session = sessions.get(leader);
-    if (session == null || !reports.hasReported(leader)) {
-      return false;
-    }
-    session.askToReturn(preferred);
-    return true;
   }
 
   /**

@@ -35,28 +35,24 @@ public final class LeaderBalance {
   private final Shard shard;
   private final Tasks tasks;
   private final Controller controller;
-  private final BrokerSessions sessions;
   private final int bornePercentage;
   private final long probationNs;
 
   /** When each broker last came back into the ISR of a partition that prefers it. */
   private final Map<Integer, Long> rejoinedNs = new HashMap<>();
 
-  private LeaderBalance(
-      Shard shard, Controller controller, ClusterConfig config, BrokerSessions sessions) {
+  private LeaderBalance(Shard shard, Controller controller, ClusterConfig config) {
     this.shard = shard;
     this.tasks = new Tasks(shard);
     this.controller = controller;
-    this.sessions = sessions;
     this.bornePercentage = config.leaderImbalancePercentage();
     this.probationNs =
         MILLISECONDS.toNanos(Math.min(PROBATION_MS, config.leaderBalanceIntervalMs() / 2));
   }
 
   /** Begins, if the configuration wants it; the first check is after one interval. */
-  public static LeaderBalance start(
-      Shard shard, Controller controller, ClusterConfig config, BrokerSessions sessions) {
-    LeaderBalance balance = new LeaderBalance(shard, controller, config, sessions);
+  public static LeaderBalance start(Shard shard, Controller controller, ClusterConfig config) {
+    LeaderBalance balance = new LeaderBalance(shard, controller, config);
     if (config.leaderBalanceIntervalMs() > 0) {
       balance.tasks.repeat(
           "preferred leader election", config.leaderBalanceIntervalMs(), balance::restore);
@@ -84,10 +80,7 @@ public final class LeaderBalance {
     }
   }
 
-  /**
-   * A leader that can hand over by itself loses no record of {@code acks=1}. For any other, the
-   * controller elects. What can't be done now is tried again next time.
-   */
+  /** Asks each leader once, because a hand-over pauses its writes. The next round asks again. */
   private CompletionStage<?> restore() {
     rejoinedNs.values().removeIf(it -> shard.clock().monotonicNs() - it >= probationNs);
     if (!controller.isLeading() || !isUneven()) {
@@ -97,9 +90,7 @@ public final class LeaderBalance {
     for (TopicImage topic : controller.image().topics().all()) {
       List<Integer> numbers = new ArrayList<>();
       for (int number = 0; number < topic.partitions().size(); number++) {
-        PartitionImage partition = topic.partitions().get(number);
-        if (isDue(partition)
-            && !sessions.askToReturn(partition.leader(), partition.replicas().getFirst())) {
+        if (isDue(topic.partitions().get(number))) {
           numbers.add(number);
         }
       }
@@ -107,7 +98,8 @@ public final class LeaderBalance {
         wanted.add(new TopicPartitions().topic(topic.name()).partitions(numbers));
       }
     }
-    var request = new ElectLeadersRequest().electionType(PREFERRED).topicPartitions(wanted);
+    var request =
+        new ElectLeadersRequest().electionType(PREFERRED).topicPartitions(wanted).timeoutMs(0);
     return wanted.isEmpty() ? Stages.done() : controller.submit(new Command.ElectLeaders(request));
   }
 
