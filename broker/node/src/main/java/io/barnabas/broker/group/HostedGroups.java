@@ -23,10 +23,12 @@ import io.barnabas.environment.StateMemory;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.metadata.image.TopicDelta;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.record.CompressionType;
 import io.barnabas.replication.PartitionLeader;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -98,7 +100,9 @@ public final class HostedGroups {
                         new ShardCoordinators<>(
                             shard, topic.name(), leader -> groups.runtime(shard, leader)))
                 .toList());
-    member.controller().addListener((_, after, delta) -> groups.onImage(hosted, after, delta));
+    member
+        .controller()
+        .addListener((before, after, delta) -> groups.onImage(hosted, before, after, delta));
     groups.budget.onPressure(() -> hosted.tellAll(GroupCoordinator::expireOffsetsSoon));
     return hosted;
   }
@@ -124,7 +128,10 @@ public final class HostedGroups {
   }
 
   private void onImage(
-      HostedCoordinators<GroupCoordinator> hosted, ClusterImage after, ImageDelta delta) {
+      HostedCoordinators<GroupCoordinator> hosted,
+      ClusterImage before,
+      ClusterImage after,
+      ImageDelta delta) {
     if (delta.configs().changed().stream()
         .anyMatch(it -> it.type() == ConfigResource.Type.BROKER)) {
       consumer.onBrokerConfigs(after);
@@ -132,6 +139,13 @@ public final class HostedGroups {
     for (TopicImage topic : delta.topics().deleted()) {
       logStarts.onTopicDeleted(topic.id());
       hosted.tellAll(coordinator -> coordinator.onTopicDeleted(topic.name(), topic.id()));
+    }
+    for (TopicDelta changed : delta.topics().changed()) {
+      TopicImage was = before.topics().find(changed.id());
+      if (was != null && changed.changedPartitions().contains(was.partitions().size())) {
+        var topic = Objects.requireNonNull(new ImageTopics(after).find(changed.id()));
+        hosted.tellAll(it -> it.offsets().onPartitionsAdded(topic, was.partitions().size()));
+      }
     }
   }
 }

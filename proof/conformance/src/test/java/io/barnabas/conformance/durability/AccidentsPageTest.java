@@ -39,6 +39,7 @@ class AccidentsPageTest {
         row("A producer stamps", Slips::recordsAreStampedInSeconds),
         row("The clock is 30 days ahead", Slips::theClockIsAMonthAheadForAWhile),
         row("A group pauses", Slips::aGroupPausesForEightDays),
+        row("Partitions are added", Slips::partitionsAreAddedWhileAGroupIsStopped),
         row("An unclean election", Slips::anUncleanElectionPassesOverTheLeader),
         row("An only replica", Slips::anOnlyReplicaIsLost));
   }

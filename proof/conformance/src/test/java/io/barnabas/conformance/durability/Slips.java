@@ -18,6 +18,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,6 +34,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -206,6 +208,16 @@ final class Slips implements AutoCloseable {
     return read("billing") + " of " + written;
   }
 
+  String partitionsAreAddedWhileAGroupIsStopped() throws Exception {
+    start(single());
+    create(Map.of(), 1);
+    write(10, null);
+    readWithKcat("-o", "beginning");
+    admin(it -> it.createPartitions(Map.of(PARTITION.topic(), NewPartitions.increaseTo(2))).all());
+    int written = write(new TopicPartition(PARTITION.topic(), 1), 100, null);
+    return readWithKcat() + " of " + written;
+  }
+
   String anUncleanElectionPassesOverTheLeader() throws Exception {
     List<BrokerSettings> brokers = cluster(2);
     create(Map.of("unclean.leader.election.enable", "true"), 1, 2);
@@ -240,19 +252,16 @@ final class Slips implements AutoCloseable {
     Folders.delete(broker.dataFolder().resolve(PARTITION.toString()));
     start(broker);
     int written = write(150, null);
-    Command kcat =
-        Command.run(
-            "",
-            List.of(
-                "kcat",
-                "-b",
-                String.join(",", servers),
-                "-q",
-                "-e",
-                "-G",
-                "billing",
-                PARTITION.topic()));
-    return kcat.output().lines().filter(VALUE::equals).count() + " of " + written;
+    return readWithKcat() + " of " + written;
+  }
+
+  /** Reads as a member of the group. */
+  private long readWithKcat(String... options) throws Exception {
+    List<String> command =
+        new ArrayList<>(List.of("kcat", "-q", "-e", "-b", String.join(",", servers)));
+    command.addAll(List.of(options));
+    command.addAll(List.of("-G", "billing", PARTITION.topic()));
+    return Command.run("", command).output().lines().filter(VALUE::equals).count();
   }
 
   /** Stands in for a broker that has run all the while, so that its clock has not leapt. */
@@ -390,7 +399,7 @@ final class Slips implements AutoCloseable {
           new NewTopic(name, 1, (short) 1)
               .configs(Map.of("retention.ms", "1500", "message.timestamp.type", "LogAppendTime"));
       admin(it -> it.createTopics(List.of(canary)).all());
-      assertThat(write(name, 1, null)).isOne();
+      assertThat(write(new TopicPartition(name, 0), 1, null)).isOne();
       try (var consumer =
           new KafkaConsumer<>(client(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
         var partitions = List.of(new TopicPartition(name, 0));
@@ -400,18 +409,19 @@ final class Slips implements AutoCloseable {
   }
 
   private int write(int count, Long timestampMs) {
-    return write(PARTITION.topic(), count, timestampMs);
+    return write(PARTITION, count, timestampMs);
   }
 
   /** Returns how many were acknowledged within ten seconds. */
-  private int write(String topic, int count, Long timestampMs) {
+  private int write(TopicPartition to, int count, Long timestampMs) {
     AtomicInteger acknowledged = new AtomicInteger();
     var producer =
         new KafkaProducer<>(client(), new ByteArraySerializer(), new ByteArraySerializer());
     for (int i = 0; i < count; i++) {
       var _ =
           producer.send(
-              new ProducerRecord<>(topic, 0, timestampMs, null, VALUE.getBytes(ISO_8859_1)),
+              new ProducerRecord<>(
+                  to.topic(), to.partition(), timestampMs, null, VALUE.getBytes(ISO_8859_1)),
               (_, failure) -> acknowledged.addAndGet(failure == null ? 1 : 0));
     }
     producer.close(Duration.ofSeconds(10));

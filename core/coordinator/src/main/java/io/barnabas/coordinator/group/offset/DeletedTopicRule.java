@@ -6,7 +6,7 @@ import io.barnabas.protocol.primitive.Uuid;
 record DeletedTopicRule(KnownGroups groups, String topic, Uuid topicId) implements Sweeps.Rule {
 
   @Override
-  public void collect(String groupId, TombstoneBatch piece) {
+  public void collect(String groupId, SweepBatch piece) {
     piece.examined(1);
     GroupOffsets found = groups.offsets().find(groupId);
     PartitionOffsets partitions = found == null ? null : found.find(topic);
@@ -21,7 +21,7 @@ record DeletedTopicRule(KnownGroups groups, String topic, Uuid topicId) implemen
   }
 
   /** A tombstone removes all offsets of its place, so it spares one with a new topic's. */
-  private void collect(OffsetPlace place, TombstoneBatch piece) {
+  private void collect(OffsetPlace place, SweepBatch piece) {
     piece.examined(1);
     CommittedOffset committed = groups.offsets().find(place);
     if ((committed == null || committed.mayBeOf(topicId))

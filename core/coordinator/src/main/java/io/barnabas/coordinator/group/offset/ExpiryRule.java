@@ -19,7 +19,7 @@ record ExpiryRule(
     OffsetConfig config)
     implements Sweeps.Rule {
   @Override
-  public void collect(String groupId, TombstoneBatch piece) {
+  public void collect(String groupId, SweepBatch piece) {
     groups.lingering().remove(groupId);
     Group group = groups.find(groupId);
     piece.examined(1);
@@ -33,7 +33,7 @@ record ExpiryRule(
   }
 
   /** Whether nothing is left of the group's offsets. */
-  private boolean collectExpired(Group group, TombstoneBatch piece) {
+  private boolean collectExpired(Group group, SweepBatch piece) {
     GroupOffsets found = offsets.find(group.groupId());
     if (found == null) {
       return true;
@@ -45,7 +45,7 @@ record ExpiryRule(
     return all;
   }
 
-  private boolean collectExpired(Group group, GroupOffsets.OfTopic topic, TombstoneBatch piece) {
+  private boolean collectExpired(Group group, GroupOffsets.OfTopic topic, SweepBatch piece) {
     OffsetsUnused unused = group.offsetsUnused();
     PartitionOffsets partitions = topic.partitions();
     piece.examined(partitions.size());

@@ -76,7 +76,7 @@ public final class GroupAdministration {
     Group group = groups.require(groupId);
     group.validateDelete();
     groups.lingering().remove(groupId);
-    TombstoneBatch piece = new TombstoneBatch();
+    SweepBatch piece = new SweepBatch();
     boolean complete = collectAll(groupId, piece) && collectPending(groupId, piece);
     if (complete) {
       piece.addAll(group.tombstones());
@@ -84,7 +84,7 @@ public final class GroupAdministration {
     return Decision.of(piece.records(), complete);
   }
 
-  private boolean collectPending(String groupId, TombstoneBatch piece) {
+  private boolean collectPending(String groupId, SweepBatch piece) {
     for (OffsetPlace place : pending.ofGroup(groupId)) {
       if (offsets.find(place) == null) {
         if (piece.isFull()) {
@@ -96,7 +96,7 @@ public final class GroupAdministration {
     return true;
   }
 
-  private boolean collectAll(String groupId, TombstoneBatch piece) {
+  private boolean collectAll(String groupId, SweepBatch piece) {
     GroupOffsets found = offsets.find(groupId);
     if (found == null) {
       return true;

@@ -182,7 +182,18 @@ public final class Offsets {
 
   /** A topic is gone, and with it what was committed for it. */
   public void onTopicDeleted(String topic, Uuid topicId) {
-    sweeps.onTopicDeleted(topic, topicId);
+    sweeps.runOnce("offsets of deleted topics", new DeletedTopicRule(groups, topic, topicId));
+  }
+
+  /** A topic has grown from {@code countBefore} partitions. */
+  public void onPartitionsAdded(TopicCatalog.Topic topic, int countBefore) {
+    TopicCatalog.Mirror mirror = topic.mirror();
+    // A mirror topic's offsets come from its source.
+    if (mirror == null || mirror.promotedMs() >= 0) {
+      sweeps.runOnce(
+          "offsets of new partitions",
+          new AddedPartitionsRule(groups, commits, topic, countBefore));
+    }
   }
 
   /** Everything is replayed: from now on offsets expire. */

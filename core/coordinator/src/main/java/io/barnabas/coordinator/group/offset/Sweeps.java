@@ -7,25 +7,24 @@ import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Defects;
 import io.barnabas.environment.Task;
 import io.barnabas.environment.Tasks;
-import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes the offsets that no client asks to remove: by the clock, and with deleted topics. A sweep
- * decides a piece when the one before is committed, so that neither the shard nor the log is held
- * up.
+ * Makes the changes to offsets that no client asks for: by the clock, and when topics change. A
+ * sweep decides a piece when the one before is committed, so that neither the shard nor the log is
+ * held up.
  */
 final class Sweeps {
-  /** What is to be removed. */
+  /** What is to be changed. */
   interface Rule {
     /**
-     * Adds a group's tombstones until the piece is full. It is asked again for a group with which
-     * that happened, when the first ones are replayed.
+     * Adds a group's records until the piece is full. It is asked again for a group with which that
+     * happened, when the first ones are replayed.
      */
-    void collect(String groupId, TombstoneBatch piece);
+    void collect(String groupId, SweepBatch piece);
   }
 
   private static final Backoff RETRY = Backoff.fixed(1_000);
@@ -62,11 +61,10 @@ final class Sweeps {
     tasks.close();
   }
 
-  /** A topic is gone, and with it what was committed for it. */
-  void onTopicDeleted(String topic, Uuid topicId) {
-    Rule rule = new DeletedTopicRule(groups, topic, topicId);
+  /** Applies a rule to all groups that have offsets. */
+  void runOnce(String name, Rule rule) {
     Sweep sweep = new Sweep(groups::idsWithOffsets, rule);
-    tasks.loop("offsets of deleted topics", RETRY, () -> sweep.step(Task.IDLE)).runNow();
+    tasks.loop(name, RETRY, () -> sweep.step(Task.IDLE)).runNow();
   }
 
   private final class Sweep {
@@ -94,7 +92,7 @@ final class Sweeps {
     }
 
     private Decision<List<String>> piece() {
-      TombstoneBatch piece = new TombstoneBatch();
+      SweepBatch piece = new SweepBatch();
       int place = 0;
       while (place < left.size() && !piece.isLong()) {
         String groupId = left.get(place);

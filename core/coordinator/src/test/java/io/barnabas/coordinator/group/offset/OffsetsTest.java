@@ -223,4 +223,27 @@ class OffsetsTest {
                 .topics())
         .isEmpty();
   }
+
+  @Test
+  void groupsThatReadATopicStartAtTheBeginningOfItsNewPartitions() {
+    for (String group : List.of("reading", "elsewhere", "self-assigned")) {
+      stage.commit(group, "orders", 7, 9);
+    }
+    stage.commit("reading", "orders", 50, 3); // a member was faster than the sweep
+    machine().groups().put(FakeGroup.stable("reading", Set.of("orders")));
+    machine().groups().put(FakeGroup.stable("elsewhere", Set.of("other")));
+    var grown =
+        new TopicCatalog.Topic.WithoutRacks(stage.catalog().idOf("orders"), "orders", 2_510);
+
+    machine().offsets().onPartitionsAdded(grown, 10);
+    stage.pass(1_000);
+
+    assertThat(stage.fetchAll("reading"))
+        .hasSize(1 + 2_500)
+        .filteredOn(it -> it.committedOffset() != 0)
+        .extracting(it -> it.partitionIndex())
+        .containsExactly(7, 50);
+    assertThat(stage.fetchAll("elsewhere")).hasSize(1);
+    assertThat(stage.fetchAll("self-assigned")).hasSize(1);
+  }
 }

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tombstones that are written together. There are as many as fit into a batch of ordinary size, and
- * no more offsets are looked at for them than a shard has time for in a turn.
+ * Records of a sweep that are written together. There are as many as fit into a batch of ordinary
+ * size, and no more offsets are looked at for them than a shard has time for in a turn.
  */
-final class TombstoneBatch {
-  private static final int MAX_TOMBSTONES = 1_000;
+final class SweepBatch {
+  private static final int MAX_RECORDS = 1_000;
 
   /** Of names, each of which takes three bytes at most. */
   private static final int MAX_CHARS = 100_000;
@@ -22,7 +22,7 @@ final class TombstoneBatch {
 
   /** No more offsets are to be added; the rest is for the next piece. */
   boolean isFull() {
-    return records.size() >= MAX_TOMBSTONES || chars >= MAX_CHARS;
+    return records.size() >= MAX_RECORDS || chars >= MAX_CHARS;
   }
 
   /** The shard has other things to do. */
@@ -37,6 +37,11 @@ final class TombstoneBatch {
   void add(String groupId, String topic, int partition) {
     records.add(OffsetRecords.tombstone(groupId, topic, partition));
     chars += groupId.length() + topic.length();
+  }
+
+  void add(OffsetPlace place, CoordinatorRecord commit) {
+    records.add(commit);
+    chars += place.groupId().length() + place.topic().length();
   }
 
   void addAll(List<CoordinatorRecord> tombstones) {
