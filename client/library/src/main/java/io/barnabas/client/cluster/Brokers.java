@@ -39,6 +39,7 @@ public final class Brokers {
   private final ClientConfig config;
   private final Connections connections;
   private Map<Integer, Node> nodes = Map.of();
+  private @Nullable String clusterId;
   private @Nullable BrokerAddress lastAnswered;
   private @Nullable BrokerAddress misroutedBootstrap;
 
@@ -54,6 +55,11 @@ public final class Brokers {
     return config;
   }
 
+  /** Null until a broker has told it. */
+  public @Nullable String clusterId() {
+    return clusterId;
+  }
+
   /** Those that are shared by all who ask what is answered at once. */
   public Connections connections() {
     return connections;
@@ -67,6 +73,7 @@ public final class Brokers {
   private ClusterView learn(MetadataResponse response) {
     ClusterView view = MetadataReading.clusterOf(response);
     nodes = view.nodes();
+    clusterId = view.clusterId();
     connections.expect(view);
     return view;
   }

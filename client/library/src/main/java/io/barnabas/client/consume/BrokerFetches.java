@@ -47,7 +47,7 @@ final class BrokerFetches {
    *
    * @param jumps the value of {@code place.jumps()} when the request was sent
    */
-  record Part(Place place, int jumps, PartitionData data) {}
+  record Part(Place place, int jumps, Uuid topicId, PartitionData data) {}
 
   /** Adds a partition, or marks its fetch position as changed. */
   void put(Place place) {
@@ -132,7 +132,7 @@ final class BrokerFetches {
       for (PartitionData data : topic.partitions()) {
         Asked one = asked.get(new TopicPartition(name, data.partitionIndex()));
         if (one != null) {
-          parts.add(new Part(one.place(), one.jumps(), data));
+          parts.add(new Part(one.place(), one.jumps(), one.topicId(), data));
         }
       }
     }

@@ -6,6 +6,7 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Brokers;
 import io.barnabas.client.cluster.Retries;
 import io.barnabas.client.cluster.Topics;
+import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.Connections;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
@@ -70,7 +71,7 @@ final class Fetcher {
     void onRecords();
 
     /** An offset is not there, or no longer; it is to be found out where to go on. */
-    void onOutOfRange(TopicPartition partition, long offset);
+    void onOffsetGone(TopicPartition partition, Place.Origin next);
 
     /** A partition can't be read. */
     void onFailure(ClientException failure);
@@ -130,8 +131,16 @@ final class Fetcher {
     return places.get(place.partition()) == place && place.jumps() == arrival.jumps();
   }
 
-  /** Any leader or leader epoch may have changed. */
+  /** Any leader, leader epoch or topic id may have changed. */
   void onMetadata() {
+    for (Place place : places.values()) {
+      TopicView topic = topics.known(place.partition().topic());
+      if (topic != null) {
+        place
+            .replacedBy(brokers.clusterId(), topic.id())
+            .ifPresent(it -> listener.onOffsetGone(place.partition(), it));
+      }
+    }
     changed.addAll(places.values());
     fetch();
   }
@@ -241,7 +250,7 @@ final class Fetcher {
       }
       if (part.jumps() == part.place().jumps()) {
         try {
-          read(part.place(), part.data(), arrivals);
+          read(part, arrivals);
         } catch (ClientException e) {
           failure = failure == null || failure.isRetriable() ? e : failure;
         } catch (InvalidBatchException e) {
@@ -274,12 +283,14 @@ final class Fetcher {
     fetchAfter(tookMs < LEAST_WAIT_MS ? LEAST_WAIT_MS : 0, leader);
   }
 
-  private void read(Place place, PartitionData data, List<Arrival> arrivals) {
+  private void read(BrokerFetches.Part part, List<Arrival> arrivals) {
+    Place place = part.place();
+    PartitionData data = part.data();
     ErrorCode error = ServerErrorException.codeOf(data.errorCode());
     if (error != ErrorCode.NONE && place.preferLeader()) {
       topics.renew(); // a follower may just be behind: only the leader's word counts
     } else if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
-      listener.onOutOfRange(place.partition(), place.offset());
+      listener.onOffsetGone(place.partition(), new Place.Origin.OutOfRange(place.offset()));
     } else if (error != ErrorCode.NONE) {
       throw ServerErrorException.ofTopic(
           error,
@@ -297,6 +308,7 @@ final class Fetcher {
             data.preferredReadReplica(),
             shard.clock().monotonicNs() + TimeUnit.MILLISECONDS.toNanos(config.metadataMaxAgeMs()));
       }
+      place.onFetchedFrom(brokers.clusterId(), part.topicId());
       add(place, data, arrivals);
     }
   }

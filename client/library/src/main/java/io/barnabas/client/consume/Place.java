@@ -1,6 +1,9 @@
 package io.barnabas.client.consume;
 
 import io.barnabas.client.TopicPartition;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +24,11 @@ final class Place {
   private int preferredReplica = -1;
   private long preferredUntilNs;
 
+  /** Where the offset was last fetched; zero since a jump. */
+  private Uuid topicId = Uuid.ZERO;
+
+  private @Nullable String clusterId;
+
   /** Where an offset that is not known is to come from. */
   sealed interface Origin {
     /** From the group, else by {@code auto.offset.reset}. */
@@ -31,6 +39,12 @@ final class Place {
 
     /** By {@code auto.offset.reset}, as the log lacks this offset. */
     record OutOfRange(long offset) implements Origin {}
+
+    /**
+     * From the start of a topic that has replaced the one in which this offset was reached. In
+     * another cluster, which may be a mirror, the group's offset comes first.
+     */
+    record Replaced(long offset, boolean isOtherCluster) implements Origin {}
   }
 
   /**
@@ -79,6 +93,7 @@ final class Place {
     offset = toOffset;
     start = toOffset;
     lastEpoch = epochBefore;
+    topicId = Uuid.ZERO;
     jumps++;
     changed.add(this);
     lookup = null;
@@ -121,6 +136,18 @@ final class Place {
   /** The broker to fetch from. */
   int source(int leader, long nowNs) {
     return preferredReplica >= 0 && nowNs - preferredUntilNs < 0 ? preferredReplica : leader;
+  }
+
+  void onFetchedFrom(@Nullable String cluster, Uuid topic) {
+    clusterId = cluster;
+    topicId = topic;
+  }
+
+  /** Present if the offset belongs to another topic of the same name. */
+  Optional<Origin> replacedBy(@Nullable String cluster, Uuid topic) {
+    return topicId.equals(Uuid.ZERO) || topic.equals(Uuid.ZERO) || topic.equals(topicId)
+        ? Optional.empty()
+        : Optional.of(new Origin.Replaced(offset, !Objects.equals(cluster, clusterId)));
   }
 
   /** What lies before the offset has been fetched. */

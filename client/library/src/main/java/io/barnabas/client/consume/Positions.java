@@ -210,24 +210,40 @@ final class Positions {
                       starts.reset(partitions, new ResetPolicy.To(position), OptionalLong.empty());
                   case Origin.OutOfRange(long offset) ->
                       starts.reset(partitions, policy, OptionalLong.of(offset));
-                  case Origin.Committed() ->
-                      commits
-                          .fetch(partitions)
-                          .thenCompose(
-                              committed -> {
-                                into.putAll(committed);
-                                return starts.reset(
-                                    partitions.stream()
-                                        .filter(one -> !committed.containsKey(one))
-                                        .toList(),
-                                    policy,
-                                    OptionalLong.empty());
-                              });
+                  case Origin.Committed() -> resume(partitions, policy, into);
+                  case Origin.Replaced(long _, boolean isOtherCluster) when isOtherCluster ->
+                      resume(partitions, withoutSkipping(), into);
+                  case Origin.Replaced(long offset, boolean _) ->
+                      starts.reset(partitions, withoutSkipping(), OptionalLong.of(offset));
                 })
         .thenAccept(
             offsets ->
                 offsets.forEach(
                     (partition, offset) -> into.put(partition, CommittedOffset.at(offset))));
+  }
+
+  /** Adds the committed offsets to {@code into}, and completes with those of the rest. */
+  private CompletionStage<Map<TopicPartition, Long>> resume(
+      Set<TopicPartition> partitions,
+      ResetPolicy otherwise,
+      Map<TopicPartition, CommittedOffset> into) {
+    return commits
+        .fetch(partitions)
+        .thenCompose(
+            committed -> {
+              into.putAll(committed);
+              return starts.reset(
+                  partitions.stream().filter(one -> !committed.containsKey(one)).toList(),
+                  otherwise,
+                  OptionalLong.empty());
+            });
+  }
+
+  /** A consumer that started at the end still wants the records of a topic that came later. */
+  private ResetPolicy withoutSkipping() {
+    return policy instanceof ResetPolicy.To
+        ? new ResetPolicy.To(new StartPosition.Earliest())
+        : policy;
   }
 
   /** Resolves start positions to offsets, without seeking. */

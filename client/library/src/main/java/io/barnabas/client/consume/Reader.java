@@ -407,8 +407,8 @@ public final class Reader implements GroupReader, Fetcher.Listener {
   }
 
   @Override
-  public void onOutOfRange(TopicPartition partition, long offset) {
-    positions.forget(partition, new Place.Origin.OutOfRange(offset));
+  public void onOffsetGone(TopicPartition partition, Place.Origin next) {
+    positions.forget(partition, next);
     shard.execute(positions::lookUpUnknown);
   }
 

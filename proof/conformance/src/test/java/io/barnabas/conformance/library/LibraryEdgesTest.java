@@ -13,6 +13,7 @@ import io.barnabas.client.Serializer;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.consume.Consumer;
+import io.barnabas.client.consume.StartPosition;
 import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.group.Committer;
 import io.barnabas.client.produce.Producer;
@@ -30,6 +31,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -265,5 +268,43 @@ class LibraryEdgesTest {
     connect().consume(topic, topic + "-values", String.class, untilLast, inKeyOrder());
 
     assertThat(heard).containsExactly("first", key, "last", "first", "last");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"earliest", "latest"})
+  void a_running_consumer_reads_a_recreated_topic_from_its_start(String reset) throws Exception {
+    var consumer = consumer("auto.offset.reset=" + reset);
+    consumer.assign(Set.of(first));
+    consumer.seek(Set.of(first), new StartPosition.Earliest());
+    fill("old", 3);
+    assertThat(read(consumer, 3)).containsOnly("old");
+    consumer.pause(Set.of(first));
+
+    try (Admin admin = Admin.create(Map.copyOf(GuardedCluster.settings(cluster)))) {
+      admin.deleteTopics(List.of(topic)).all().get();
+    }
+    cluster.createTopic(topic, 2);
+    fill("new", 5);
+    consumer.resume(Set.of(first));
+
+    assertThat(read(consumer, 5)).hasSize(5).containsOnly("new");
+  }
+
+  private void fill(String value, int count) {
+    try (var producer = connect().producer(Serializer.string(), Serializer.string())) {
+      IntStream.range(0, count).forEach(_ -> producer.send(record(0, value)).await());
+    }
+  }
+
+  /** Reads up to the given end offset. */
+  private static List<String> read(Consumer<String, String> consumer, long endOffset) {
+    List<String> values = new ArrayList<>();
+    for (long next = 0; next < endOffset; ) {
+      for (var record : consumer.poll(SHORT)) {
+        values.add(record.value());
+        next = record.offset() + 1;
+      }
+    }
+    return values;
   }
 }
