@@ -34,12 +34,16 @@ final class RunHistory {
 
   RunHistory(NodeDirectories directories, Clock machine) {
     this.directories = directories;
-    last =
+    LastRun recorded =
         directories
             .all()
             .map(this::read)
             .max(Comparator.comparingLong(LastRun::timeMs))
             .orElseThrow();
+    last =
+        recorded.timeMs() == 0 && recorded.settings().isEmpty()
+            ? new UnrecordedRun(volume, directories.config()).complete(recorded)
+            : recorded;
     clock = new SteadyClock(machine, last.leapMs(machine.wallMs()));
   }
 

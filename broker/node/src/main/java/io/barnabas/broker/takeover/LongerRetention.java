@@ -2,15 +2,11 @@ package io.barnabas.broker.takeover;
 
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.ConfigLayers;
-import io.barnabas.config.TopicConfig;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.image.ConfigResource;
-import io.barnabas.metadata.image.CoordinatorTopics;
 import io.barnabas.metadata.image.EffectiveConfig;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.image.UndecidedRetention;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -23,10 +19,8 @@ import org.slf4j.LoggerFactory;
  */
 record LongerRetention(BrokerConfig config) {
   private static final Logger log = LoggerFactory.getLogger(LongerRetention.class);
-  private static final String RETENTION = "retention.ms";
   private static final List<String> BROKER_SETTINGS =
       List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours");
-  private static final long DEFAULT_MS = Duration.ofDays(7).toMillis();
 
   /** Returns the image with unlimited retention instead of the default. */
   ClusterImage keptIn(ClusterImage image) {
@@ -42,7 +36,7 @@ record LongerRetention(BrokerConfig config) {
     List<String> topics =
         image.topics().all().stream()
             .map(TopicImage::name)
-            .filter(it -> hasDefaultRetention(image, it))
+            .filter(it -> UndecidedRetention.isDefault(config, image, it))
             .sorted()
             .toList();
     if (topics.isEmpty()) {
@@ -61,15 +55,5 @@ record LongerRetention(BrokerConfig config) {
     ConfigLayers layers = EffectiveConfig.of(config, image).layers();
     return Stream.of(layers.statics(), layers.dynamicDefault(), layers.dynamicBroker())
         .anyMatch(layer -> BROKER_SETTINGS.stream().anyMatch(layer::containsKey));
-  }
-
-  private boolean hasDefaultRetention(ClusterImage image, String topic) {
-    if (CoordinatorTopics.contains(topic)) {
-      return false;
-    }
-    TopicConfig effective = EffectiveConfig.ofTopic(config, image, topic);
-    return effective.isDeleted()
-        && effective.retentionMs() == DEFAULT_MS
-        && !image.configs(ConfigResource.ofTopic(topic)).containsKey(RETENTION);
   }
 }

@@ -1,6 +1,9 @@
 package io.barnabas.metadata.image;
 
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.TopicConfig;
 import io.barnabas.protocol.Message;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +18,17 @@ public final class UndecidedRetention {
   private static final String UNLIMITED = "-1";
 
   private UndecidedRetention() {}
+
+  /** Whether a topic's records expire after seven days, and the topic has not chosen that. */
+  public static boolean isDefault(BrokerConfig config, ClusterImage image, String topic) {
+    if (CoordinatorTopics.contains(topic)) {
+      return false;
+    }
+    TopicConfig effective = EffectiveConfig.ofTopic(config, image, topic);
+    return effective.isDeleted()
+        && effective.retentionMs() == Duration.ofDays(7).toMillis()
+        && !image.configs(ConfigResource.ofTopic(topic)).containsKey(RETENTION);
+  }
 
   /** Returns the records that set unlimited retention and add the mark. */
   public static List<Message> begin(String topic) {
