@@ -36,10 +36,14 @@ if [ "x${KAFKA_HEAP_OPTS:-}" = "x" ]; then
   export KAFKA_HEAP_OPTS="-Xms48m"
 fi
 
-# As in Kafka: JMX_PORT opens the port, and without KAFKA_JMX_OPTS whoever reaches it gets in. The broker warns of that.
+# JMX_PORT alone opens a port without a login, so only on loopback. Any JMX option of the operator's ends that.
 jmx=${KAFKA_JMX_OPTS:-}
 if [ -n "${JMX_PORT:-}" ]; then
-  jmx="-Dcom.sun.management.jmxremote.rmi.port=$JMX_PORT
+  case "$jmx ${KAFKA_OPTS:-} ${EXTRA_ARGS:-}" in
+    *jmxremote* | *java.rmi.server.hostname*) loopback= ;;
+    *) loopback='-Dcom.sun.management.jmxremote.host=127.0.0.1 -Djava.rmi.server.hostname=127.0.0.1' ;;
+  esac
+  jmx="-Dcom.sun.management.jmxremote.rmi.port=$JMX_PORT $loopback
     ${jmx:--Dcom.sun.management.jmxremote.authenticate=false -Dcom.sun.management.jmxremote.ssl=false}
     -Dcom.sun.management.jmxremote.port=$JMX_PORT"
 fi
@@ -97,6 +101,11 @@ options="$KAFKA_HEAP_OPTS ${KAFKA_GC_LOG_OPTS:-} $jmx ${KAFKA_OPTS:-} $extra"
 given="${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${KAFKA_JVM_PERFORMANCE_OPTS:-} $options"
 size_jvm $given
 limit_inlining $given
+# Other users get no records or logs. A systemd unit has its own UMask, and a container's volume its own owners.
+case "${NOTIFY_SOCKET:+unit} $options" in
+  unit* | *-Dbarnabas.container=true* | *-Dbarnabas.strimzi=true*) ;;
+  *) umask o-rwx ;;
+esac
 # A JVM that has run out of memory would go on without what it could not do. So it ends and says why; the next start
 # recovers. The heap grows only when needed, and shrinks again. What the compiler has freed goes back to the system.
 become "$daemon" -XX:+ExitOnOutOfMemoryError -XX:TrimNativeHeapInterval=2000 \

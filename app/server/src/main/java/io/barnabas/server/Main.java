@@ -62,9 +62,7 @@ public final class Main {
       BrokerConfig config = history.applyTo(given, hostDefaults(), installation());
       warnings.addAll(history.warnings());
       BrokerBudget budget = check(config, directories, warnings, logging);
-      if (systemd.isPresent()) {
-        directories.followUmask();
-      }
+      directories.followUmask();
       Optional<HttpServers> http = openHttp(config, logging);
       RegistryFeature schemas = new RegistryFeature(config);
       Optional<StrimziAgent> strimzi = StrimziAgent.of(config);

@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
 final class Permissions {
   private static final Logger log = LoggerFactory.getLogger(Permissions.class);
   private static final int OTHERS = 7;
+  private static final int STICKY = 1 << 9;
   private static final int SET_GROUP_ID = 1 << 10;
 
   private Permissions() {}
@@ -75,7 +76,8 @@ final class Permissions {
 
   private static void closeFolderOrItsFiles(Path folder) throws IOException {
     int mode = modeOf(folder);
-    if ((mode & OTHERS) == 0) {
+    // A sticky folder, such as /tmp, is shared on purpose.
+    if ((mode & OTHERS) == 0 || (mode & STICKY) != 0) {
       return;
     }
     // A chmod by someone outside the folder's group clears the setgid bit.

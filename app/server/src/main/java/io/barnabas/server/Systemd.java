@@ -37,7 +37,7 @@ final class Systemd {
     return new Systemd(environment.getOrDefault("NOTIFY_SOCKET", ""));
   }
 
-  boolean isPresent() {
+  private boolean isPresent() {
     return !socket.isEmpty();
   }
 

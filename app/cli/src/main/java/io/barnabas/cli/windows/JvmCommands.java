@@ -68,7 +68,7 @@ public record JvmCommands(Path home, Map<String, String> variables) {
     return jvm("-Xms48m -Xmx1g", options, ownClassPath(), program);
   }
 
-  /** As in Kafka, JMX_PORT opens the port, and without KAFKA_JMX_OPTS it asks for no password. */
+  /** JMX_PORT alone opens a port without a login, so only on loopback. */
   private List<String> jmxOptions() {
     String prefix = "-Dcom.sun.management.jmxremote";
     String port = text("JMX_PORT", "");
@@ -77,6 +77,10 @@ public record JvmCommands(Path home, Map<String, String> variables) {
       options.addAll(words("KAFKA_JMX_OPTS", ""));
     } else {
       options.add(prefix + ".rmi.port=" + port);
+      String given = text("KAFKA_JMX_OPTS", "") + text("KAFKA_OPTS", "");
+      if (!given.contains("jmxremote") && !given.contains("java.rmi.server.hostname")) {
+        options.addAll(List.of(prefix + ".host=127.0.0.1", "-Djava.rmi.server.hostname=127.0.0.1"));
+      }
       options.addAll(
           words("KAFKA_JMX_OPTS", prefix + ".authenticate=false " + prefix + ".ssl=false"));
       options.add(prefix + ".port=" + port);

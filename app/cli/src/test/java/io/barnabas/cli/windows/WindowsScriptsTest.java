@@ -73,6 +73,7 @@ class WindowsScriptsTest {
     assertThat(new JvmCommands(folder, variables).broker(List.of("own")).command())
         .contains("-Xmx3g", "-Dbarnabas.logs.dir=a b", "-Dbarnabas.jmx=true")
         .contains("-Dcom.sun.management.jmxremote.port=9999")
+        .contains("-Dcom.sun.management.jmxremote.host=127.0.0.1")
         .doesNotContain("-Xmx1g", "-XX:+UseSerialGC")
         .endsWith("kafka.Kafka", "own");
   }

@@ -3,7 +3,7 @@ package io.barnabas.observability.status;
 import java.util.Optional;
 import java.util.Properties;
 
-/** Finds a JMX port without authentication. As in Kafka, {@code JMX_PORT} alone opens one. */
+/** Finds a JMX port that other machines can use without authentication. */
 public final class OpenJmxPort {
   private static final String JMX = "com.sun.management.jmxremote.";
 

@@ -73,9 +73,7 @@ class GuideTest {
         "console.port=-1");
     terminal.edit("config/zookeeper.properties");
     terminal.edit(
-        "config/connect-standalone.properties",
-        "offset.storage.file.filename=connect.offsets",
-        "listeners=http://localhost:8083");
+        "config/connect-standalone.properties", "offset.storage.file.filename=connect.offsets");
     terminal.output(
         "export JMX_PORT=9999 KAFKA_HEAP_OPTS='"
             + HEAP
@@ -115,6 +113,20 @@ class GuideTest {
                     + " --one-time true --report-format properties"))
         .contains(":Value=0");
     terminal.output("JMX_PORT=9999 bin/kafka-topics.sh --list" + AT);
+  }
+
+  @Test
+  void theJmxPortAndTheDataAreClosedToStrangers() {
+    assertOnLoopback(9999);
+    assertThat(terminal.output("find data logs/server.log logs/audit.log -maxdepth 0 -perm /o=rwx"))
+        .isEmpty();
+  }
+
+  private static void assertOnLoopback(int port) {
+    assertThat(
+            terminal.output("ss -Hltn sport = :" + port).lines().map(it -> it.split(" +", -1)[3]))
+        .isNotEmpty()
+        .allMatch(it -> it.contains("127.0.0.1") || it.startsWith("[::1]"));
   }
 
   @Test
@@ -285,7 +297,7 @@ class GuideTest {
   @Tag("long")
   void aDistributedWorkerCopiesAFile() throws IOException {
     terminal.edit("shared.txt", "one");
-    terminal.edit("config/connect-distributed.properties", "listeners=http://localhost:8083");
+    terminal.edit("config/connect-distributed.properties");
     startWorker("connect-distributed", "");
     addConnector("shared", "connector.class=FileStreamSource\nfile=shared.txt\ntopic=shared");
     assertThat(read("shared", "1")).contains("\"payload\":\"one\"");
@@ -318,6 +330,7 @@ class GuideTest {
         "curl -s --noproxy '*' -X PUT -H 'Content-Type: application/json' -d '%s' localhost:8083/connectors/%s/config"
             .formatted(json, name),
         "\"tasks\"");
+    assertOnLoopback(8083);
   }
 
   private static String read(String topic, String countAndOptions) {
