@@ -29,10 +29,8 @@ refuse_plugins() {
     fail "Only Apache Kafka can read what its storage plugin has tiered. Keep Kafka's image while a topic is tiered. If none is, remove spec.kafka.tieredStorage."
 }
 
-# Strimzi drops sasl.* from spec.kafka.config, so the operator could not ask for deny. A listener can still opt out.
-# Its User Operator deletes what the console would give a user.
+# Strimzi's User Operator deletes what the console would give a user.
 write_defaults() {
-  echo sasl.oauthbearer.missing.groups.action=deny
   echo console.users.pattern=
 }
 

@@ -160,12 +160,12 @@ class SignOnAclsTest {
   }
 
   @Test
-  void absentGroupsAreReportedAndUnknownOnesGetEveryDenial() throws Exception {
+  void absentAndUnknownGroupsGetEveryDenial() throws Exception {
     addAcl("User:bob", CLUSTER, ALLOW);
     addAcl("User:bob", WAGES, ALLOW);
 
-    assertThat(write(signOn("'sub':'bob'", 200))).isEqualTo(200);
-    broker.awaitWarning(Pattern.compile("User:bob: No groups came.*missing.groups.action"));
+    assertThat(write(signOn("'sub':'bob'", 200))).isEqualTo(403);
+    broker.awaitWarning(Pattern.compile("User:bob: No groups came.*DENY ACLs of all groups apply"));
 
     assertThat(write(signOn("'sub':'bob'", 401))).isEqualTo(403);
     broker.awaitWarning(Pattern.compile("User:bob: .*HTTP 401.*DENY ACLs of all groups apply"));

@@ -165,7 +165,7 @@ class SignOnProvidersTest {
   void googlesDomainAdmitsUsersAndServesAsAGroup() throws Exception {
     String domains = "console.oidc.required.claims=hd=example.com, hd=example.org";
     google();
-    assertThat(logIn().groups()).isEqualTo(UserGroups.NONE);
+    assertThat(logIn().groups()).isEqualTo(UserGroups.UNKNOWN);
     assertThatThrownBy(() -> logIn(domains)).hasMessageContainingAll(ANN, "hd is missing");
 
     google().idToken("openid", "'hd':'example.net'");
@@ -341,6 +341,7 @@ class SignOnProvidersTest {
             .formatted(provider.issuer());
 
     assertThat(logIn(listeners, denial).groups()).isEqualTo(UserGroups.UNKNOWN);
-    assertThat(logIn(listeners).groups()).isEqualTo(UserGroups.NONE);
+    assertThat(logIn(listeners, "sasl.oauthbearer.missing.groups.action=warn").groups())
+        .isEqualTo(UserGroups.NONE);
   }
 }

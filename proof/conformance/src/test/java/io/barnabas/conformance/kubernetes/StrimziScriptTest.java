@@ -46,7 +46,6 @@ class StrimziScriptTest {
   void whatStrimziCannotConfigureFailsClosed() throws IOException {
     start("", ":").awaitExit(0);
     assertThat(UserProperties.read(folder.resolve("strimzi.properties")))
-        .containsEntry("sasl.oauthbearer.missing.groups.action", "deny")
         .containsEntry("console.users.pattern", "");
   }
 

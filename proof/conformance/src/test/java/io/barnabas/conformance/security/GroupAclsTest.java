@@ -164,7 +164,8 @@ class GroupAclsTest {
           ann   | 'teams':['a','b','c','d','staff'] | 200
           ann   | 'teams':'staff'                   | 200
           ann   | 'teams':['root','interns']        | 200
-          bob   | 'scope':'none'                     | 200
+          bob   | 'teams':[]                        | 200
+          bob   | 'scope':'none'                    | 403
           ann   | 'teams':['staff','interns']       | 403
           bob   | 'teams':['interns']               | 403
           eve   | 'teams':['staff']                 | 403
@@ -202,7 +203,7 @@ class GroupAclsTest {
   }
 
   @Test
-  void aTokenWithoutGroupsIsReportedIfADenialCouldBeMissed() throws Exception {
+  void aTokenWithoutGroupsGetsTheDenialsOfAllGroups() throws Exception {
     String records = "{\"records\":[{\"value\":1}]}";
     String type = "application/vnd.kafka.json.v2+json";
     // The access tokens of an Auth0 service without ACLs, and of an Okta user.
@@ -212,10 +213,10 @@ class GroupAclsTest {
         TokenProvider.SHARED.token("bob", Instant.now(), ",'uid':'00u1','scp':['openid','groups']");
 
     assertThat(post(proxyPort, "/topics/wages", service, type, records)).isEqualTo(403);
-    assertThat(post(proxyPort, "/topics/wages", person, type, records)).isEqualTo(200);
+    assertThat(post(proxyPort, "/topics/wages", person, type, records)).isEqualTo(403);
 
     broker.awaitWarning(
-        Pattern.compile("User:bob .* has no claim teams.*sasl.oauthbearer.missing.groups.action"));
+        Pattern.compile("User:bob .* has no claim teams.*DENY ACLs of all groups apply"));
     assertThat(broker.stderr()).noneMatch(it -> it.contains("token of User:x@clients"));
   }
 
@@ -245,7 +246,7 @@ class GroupAclsTest {
           .all()
           .get();
     }
-    String token = TokenProvider.SHARED.token("bob");
+    String token = TokenProvider.SHARED.token("bob", Instant.now(), ",'teams':[]");
     try (var producer =
         new KafkaProducer<>(client(token), new StringSerializer(), new StringSerializer())) {
       assertThatThrownBy(() -> producer.send(new ProducerRecord<>("wages-later", "1")).get())

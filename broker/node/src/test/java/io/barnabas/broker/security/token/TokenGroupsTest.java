@@ -35,7 +35,8 @@ class TokenGroupsTest {
       quoteCharacter = '`',
       textBlock =
 """
-[]          | 'uid':'00u1'                    | ``
+unknown     | 'uid':'00u1'                    | ``
+[]          | 'uid':'00u1'                    | sasl.oauthbearer.missing.groups.action=warn
 unknown     | 'uid':'00u1'                    | sasl.oauthbearer.missing.groups.action=deny
 unknown     | 'groups':null                   | sasl.oauthbearer.missing.groups.action=DENY
 []          | 'groups':[]                     | sasl.oauthbearer.missing.groups.action=deny
@@ -57,19 +58,19 @@ unknown     | 'hasgroups':true                | sasl.oauthbearer.groups.claim.na
 
   @Test
   void anOpaqueTokenLacksTheClaim() {
-    assertThat(reader("").of("opaque")).isEqualTo(UserGroups.NONE);
-    assertThat(reader("sasl.oauthbearer.missing.groups.action=deny").of("opaque"))
-        .isEqualTo(UserGroups.UNKNOWN);
+    assertThat(reader("").of("opaque")).isEqualTo(UserGroups.UNKNOWN);
+    assertThat(reader("sasl.oauthbearer.missing.groups.action=warn").of("opaque"))
+        .isEqualTo(UserGroups.NONE);
   }
 
   @Test
   void aPasswordThatAPluginExchangesForATokenLacksTheClaim() {
-    String deny = "sasl.oauthbearer.missing.groups.action=deny ";
+    String warn = "sasl.oauthbearer.missing.groups.action=warn ";
     String plugin =
         "listener.name.out.plain.sasl.server.callback.handler.class=io.strimzi.kafka.oauth.server.plain.JaasServerOauthOverPlainValidatorCallbackHandler";
-    assertThat(reader(deny + plugin).ofPlainLogin()).isEqualTo(UserGroups.UNKNOWN);
-    assertThat(reader(deny).ofPlainLogin()).isEqualTo(UserGroups.NONE);
-    assertThat(reader(plugin).ofPlainLogin()).isEqualTo(UserGroups.NONE);
+    assertThat(reader(plugin).ofPlainLogin()).isEqualTo(UserGroups.UNKNOWN);
+    assertThat(reader("").ofPlainLogin()).isEqualTo(UserGroups.NONE);
+    assertThat(reader(warn + plugin).ofPlainLogin()).isEqualTo(UserGroups.NONE);
   }
 
   @Test
