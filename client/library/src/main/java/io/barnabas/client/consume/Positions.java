@@ -211,10 +211,10 @@ final class Positions {
                   case Origin.OutOfRange(long offset) ->
                       starts.reset(partitions, policy, OptionalLong.of(offset));
                   case Origin.Committed() -> resume(partitions, policy, into);
-                  case Origin.Replaced(long _, boolean isOtherCluster) when isOtherCluster ->
-                      resume(partitions, withoutSkipping(), into);
-                  case Origin.Replaced(long offset, boolean _) ->
-                      starts.reset(partitions, withoutSkipping(), OptionalLong.of(offset));
+                  case Origin.Replaced(long offset, boolean isOtherCluster) ->
+                      isOtherCluster
+                          ? resume(partitions, withoutSkipping(), into)
+                          : starts.reset(partitions, withoutSkipping(), OptionalLong.of(offset));
                 })
         .thenAccept(
             offsets ->
