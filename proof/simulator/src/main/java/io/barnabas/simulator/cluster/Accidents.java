@@ -62,18 +62,24 @@ final class Accidents {
   }
 
   /**
-   * Isolates a leader from all other nodes. A client that gets metadata only from that leader must
-   * still find the new leader.
+   * Isolates a leader from the controllers. If it still reaches its followers, a client that gets
+   * metadata only from that leader must find the successor. Otherwise the leader can't know of one,
+   * and the client has to ask another broker, as with Kafka.
    */
   static void isolatedLeader(Scene scene) {
     List<ClusterNode> replicas = scene.threeBrokers();
     ClusterNode leader = replicas.getFirst();
     Canary canary = new Canary(scene, replicas);
     canary.requireWhole();
-    canary.trustMetadata();
+    boolean keepsFollowers =
+        replicas.stream().noneMatch(it -> scene.cluster().shape().isController(it.id()))
+            && scene.chance().chance(500);
+    if (keepsFollowers) {
+      canary.trustMetadata();
+    }
     List<SimulatedLink> links = new ArrayList<>();
     for (ClusterNode other : scene.cluster().nodes()) {
-      if (other != leader) {
+      if (other != leader && !(keepsFollowers && replicas.contains(other))) {
         links.add(scene.world().network().link(leader.volume(), other.volume()));
         links.add(scene.world().network().link(other.volume(), leader.volume()));
       }

@@ -17,6 +17,7 @@ final class CommittedOffsets {
 
   private final Map<Key, Set<Long>> sent = new HashMap<>();
   private final Map<Key, Long> acknowledged = new HashMap<>();
+  private final Set<Place> added = new HashSet<>();
   private long last;
 
   /** The offset for a commit that is being sent. */
@@ -28,6 +29,11 @@ final class CommittedOffsets {
 
   void acknowledged(String group, Place place, long offset) {
     acknowledged.merge(new Key(group, place), offset, Math::max);
+  }
+
+  /** A coordinator may give groups the offset 0 there. */
+  void partitionAdded(Place place) {
+    added.add(place);
   }
 
   /** What a fetch that is sent now must answer at least; {@link #NONE} if it may find nothing. */
@@ -45,7 +51,9 @@ final class CommittedOffsets {
       throw new Violation(
           "%s has committed %d of %s, but %d is found".formatted(group, least, place, offset));
     }
-    if (offset != NONE && !sent.getOrDefault(new Key(group, place), Set.of()).contains(offset)) {
+    if (offset != NONE
+        && !(offset == 0 && added.contains(place))
+        && !sent.getOrDefault(new Key(group, place), Set.of()).contains(offset)) {
       throw new Violation(
           "%s never committed %d of %s, but it is found".formatted(group, offset, place));
     }

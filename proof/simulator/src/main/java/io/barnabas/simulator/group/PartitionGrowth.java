@@ -42,6 +42,7 @@ final class PartitionGrowth {
       tryAgain(topic, count);
       return;
     }
+    world.offsets().partitionAdded(new Place(topic, count - 1));
     CreatePartitionsRequest request =
         new CreatePartitionsRequest()
             .topics(List.of(new CreatePartitionsTopic().name(topic).count(count)))
