@@ -28,7 +28,6 @@ import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.record.CompressionType;
 import io.barnabas.replication.PartitionLeader;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -45,6 +44,7 @@ public final class HostedGroups {
   private final CoordinatorTopic topic;
   private final StateBudget budget;
   private final LogStarts logStarts;
+  private final AddedPartitions added;
 
   private HostedGroups(
       BrokerConfig config,
@@ -67,6 +67,7 @@ public final class HostedGroups {
             member.home().budget().of(ResourceBudget.Share.GROUPS),
             led -> topic.failoverFactor(member.image().get(), config.nodeId(), led));
     this.cluster = config.cluster();
+    this.added = new AddedPartitions(member.home().clock());
     this.logStarts = new LogStarts(member.home(), leaders, budget);
     this.settings =
         GroupSettings.of(
@@ -108,23 +109,26 @@ public final class HostedGroups {
   }
 
   private CoordinatorRuntime<GroupCoordinator> runtime(Shard shard, PartitionLeader leader) {
-    return new CoordinatorRuntime<>(
-        shard,
-        new PartitionCoordinatorLog(
-            leader,
-            CompressionType.ofId(config.offsetsTopicCompressionCodec()),
-            config.offsetsCommitTimeoutMs(),
-            cluster),
-        new GroupRecordTypes(),
-        context ->
-            new GroupCoordinator(
-                context,
-                topics,
-                settings,
-                counters,
-                host -> protocols.on(host, shareStates.apply(shard))),
-        counters,
-        budget);
+    CoordinatorRuntime<GroupCoordinator> runtime =
+        new CoordinatorRuntime<>(
+            shard,
+            new PartitionCoordinatorLog(
+                leader,
+                CompressionType.ofId(config.offsetsTopicCompressionCodec()),
+                config.offsetsCommitTimeoutMs(),
+                cluster),
+            new GroupRecordTypes(),
+            context ->
+                new GroupCoordinator(
+                    context,
+                    topics,
+                    settings,
+                    counters,
+                    host -> protocols.on(host, shareStates.apply(shard))),
+            counters,
+            budget);
+    added.recent().forEach(growth -> runtime.tell(it -> growth.applyTo(it, topics.get())));
+    return runtime;
   }
 
   private void onImage(
@@ -143,8 +147,8 @@ public final class HostedGroups {
     for (TopicDelta changed : delta.topics().changed()) {
       TopicImage was = before.topics().find(changed.id());
       if (was != null && changed.changedPartitions().contains(was.partitions().size())) {
-        var topic = Objects.requireNonNull(new ImageTopics(after).find(changed.id()));
-        hosted.tellAll(it -> it.offsets().onPartitionsAdded(topic, was.partitions().size()));
+        var growth = added.add(changed.id(), was.partitions().size());
+        hosted.tellAll(it -> growth.applyTo(it, new ImageTopics(after)));
       }
     }
   }

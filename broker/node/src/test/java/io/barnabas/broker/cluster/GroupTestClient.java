@@ -76,8 +76,14 @@ record GroupTestClient(ReplicatedTopic topic) {
   }
 
   long committed(String name) {
+    return committed(name, 0);
+  }
+
+  long committed(String name, int partition) {
     var wanted =
-        new OffsetFetchRequest.OffsetFetchRequestTopic().name(name).partitionIndexes(List.of(0));
+        new OffsetFetchRequest.OffsetFetchRequestTopic()
+            .name(name)
+            .partitionIndexes(List.of(partition));
     OffsetFetchResponse response =
         topic
             .cluster

@@ -254,8 +254,7 @@ public final class CoordinatorRuntime<S extends StateMachine> {
   public void tell(Consumer<? super S> message) {
     switch (state) {
       case Active<S>(ActiveMachine<S> machine) -> machine.tell(message);
-      case Loading<S> _, Failed<S> _ -> untold.add(message);
-      case Closed<S> _ -> {}
+      case Loading<S> _, Failed<S> _, Closed<S> _ -> untold.add(message);
     }
   }
 

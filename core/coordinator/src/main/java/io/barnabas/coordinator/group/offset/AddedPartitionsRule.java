@@ -22,7 +22,7 @@ record AddedPartitionsRule(KnownGroups groups, OffsetCommits commits, Topic topi
     if (partitions == null || !reads(groupId) || !partitions.offsetAt(0).mayBeOf(topic.id())) {
       return;
     }
-    // With the time of an existing commit, the group's offsets expire no later than before.
+    // This is no use of the group, so it takes the time of an existing commit.
     long committedMs = partitions.offsetAt(0).commitTimestampMs();
     var start = new CommittedOffset(0, -1, "", committedMs, CommittedOffset.NO_EXPIRY, topic.id());
     for (int number = first; number < topic.partitionCount() && !piece.isFull(); number++) {
