@@ -30,6 +30,7 @@ final class RunHistory {
   private final NodeDirectories directories;
   private final List<String> warnings = new ArrayList<>();
   private final LastRun last;
+  private final boolean isInferred;
   private final Clock clock;
 
   RunHistory(NodeDirectories directories, Clock machine) {
@@ -40,10 +41,9 @@ final class RunHistory {
             .map(this::read)
             .max(Comparator.comparingLong(LastRun::timeMs))
             .orElseThrow();
+    isInferred = recorded.timeMs() == 0 && recorded.settings().isEmpty();
     last =
-        recorded.timeMs() == 0 && recorded.settings().isEmpty()
-            ? new UnrecordedRun(volume, directories.config()).complete(recorded)
-            : recorded;
+        isInferred ? new UnrecordedRun(volume, directories.config()).complete(recorded) : recorded;
     clock = new SteadyClock(machine, last.leapMs(machine.wallMs()));
   }
 
@@ -89,11 +89,15 @@ final class RunHistory {
     if (settings.isEmpty()) {
       return config;
     }
+    String why =
+        isInferred
+            ? "applies, because this data has records that the default would have deleted"
+            : "still applies, as in the last run on this data";
     settings.forEach(
         (name, value) ->
             warnings.add(
-                "%s=%s still applies, as in the last run on this data. Check that this is the right settings file. To change the value, set it"
-                    .formatted(name, value)));
+                "%s=%s %s. Check that this is the right settings file. To change the value, set it"
+                    .formatted(name, value, why)));
     settings.putAll(config.layers().statics());
     return BrokerConfig.parseUnresolved(settings, host);
   }
