@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +57,7 @@ public final class HandOver {
 
   private long staysUntilNs;
   private long notBeforeNs;
+  private long pauseMs;
 
   /** Null unless a hand-over is under way, because each partition has an instance. */
   private @Nullable Attempt attempt;
@@ -66,6 +68,7 @@ public final class HandOver {
   private final class Attempt {
     final Tasks tasks = new Tasks(shard);
     final long targetOffset = replica.log().logEndOffset();
+    final LongSupplier successorsEnd;
     final CompletableFuture<Void> drained = new CompletableFuture<>();
 
     /** In the order of arrival, on which idempotent producers depend. */
@@ -76,6 +79,10 @@ public final class HandOver {
     long reachedOffset;
     long waitedMs;
     long idleMs;
+
+    Attempt(LongSupplier successorsEnd) {
+      this.successorsEnd = successorsEnd;
+    }
 
     void release() {
       holds = false;
@@ -136,8 +143,11 @@ public final class HandOver {
 
   /** Whether a follower that could be elected may lack something that was acknowledged. */
   public boolean wouldLoseRecords() {
-    return inSync.size() > 1
-        && Math.max(followersEnd(), replica.log().highWatermark()) < acknowledgedEnd;
+    return inSync.size() > 1 && lacksRecords(followersEnd());
+  }
+
+  private boolean lacksRecords(long endOffset) {
+    return Math.max(endOffset, replica.log().highWatermark()) < acknowledgedEnd;
   }
 
   /** Whether another broker leads, although the metadata may not say so yet. */
@@ -156,22 +166,31 @@ public final class HandOver {
    */
   public CompletionStage<OptionalLong> begin(IsrChangeReason reason, boolean drains) {
     long nowNs = shard.clock().monotonicNs();
+    boolean isReturn = reason == IsrChangeReason.RETURN;
+    LongSupplier successorsEnd = isReturn ? inSync::preferredEnd : this::followersEnd;
     if (attempt != null
         || isDone
         || nowNs - notBeforeNs < 0
-        || followersEnd() < 0
-        || (inSync.isBelowMinimum() && reason != IsrChangeReason.RETURN)
+        || successorsEnd.getAsLong() < 0
+        || (inSync.isBelowMinimum() && !isReturn)
         || !replica.world().inSyncChanges().mayPropose(reason)) {
       return CompletableFuture.completedStage(OptionalLong.empty());
     }
-    if (reason != IsrChangeReason.RETURN && nowNs - staysUntilNs < 0) {
+    if (!isReturn && nowNs - staysUntilNs < 0) {
       explain(reason, "a producer with acks=0 would lose records");
       return CompletableFuture.completedStage(OptionalLong.empty());
     }
-    Attempt begun = drain(drains ? PAUSE_MS : 0);
+    // A successor on a slow link never catches up within the same pause.
+    boolean isRetry = isReturn && nowNs - notBeforeNs < 2 * RETRY_NS;
+    pauseMs = isRetry ? Math.clamp(2 * pauseMs, PAUSE_MS, LAGGARDS_MS) : PAUSE_MS;
+    Attempt begun = drain(drains ? pauseMs : 0, successorsEnd, PAUSE_MS);
     return begun
         .drained
-        .thenCompose(_ -> wouldLoseRecords() ? Stages.done() : propose(begun, reason))
+        .thenCompose(
+            _ ->
+                inSync.size() > 1 && lacksRecords(successorsEnd.getAsLong())
+                    ? Stages.done()
+                    : propose(begun, reason))
         .handle(Stages.outcome((_, failure) -> conclude(begun, reason, failure)));
   }
 
@@ -184,7 +203,7 @@ public final class HandOver {
     if (attempt != null || isDone || !wouldLoseRecords()) {
       return Stages.done();
     }
-    Attempt begun = drain(LAGGARDS_MS);
+    Attempt begun = drain(LAGGARDS_MS, this::followersEnd, LAGGARDS_MS);
     return Stages.settled(
         begun.drained.thenCompose(
             _ -> {
@@ -206,29 +225,38 @@ public final class HandOver {
     if (isDone || inSync.size() < 2) {
       return Stages.done();
     }
-    Attempt last = attempt == null ? drain(STOP_MS) : attempt;
+    Attempt last = attempt == null ? drain(STOP_MS, this::followersEnd, STOP_MS) : attempt;
     return Stages.settled(last.drained.thenRun(() -> last.mayBeReplaced = true));
   }
 
-  private Attempt drain(long limitMs) {
-    Attempt begun = new Attempt();
+  /**
+   * Holds new appends until all followers have those under way.
+   *
+   * @param forAllMs after this time, it is enough that the successors have what was acknowledged
+   */
+  private Attempt drain(long limitMs, LongSupplier successorsEnd, long forAllMs) {
+    Attempt begun = new Attempt(successorsEnd);
     attempt = begun;
     if (limitMs == 0) {
       begun.drained.complete(null);
     }
     onProgress();
     if (!begun.drained.isDone()) {
-      Task check = begun.tasks.every("leader hand-over", CHECK_MS, () -> check(begun, limitMs));
+      Task check =
+          begun.tasks.every("leader hand-over", CHECK_MS, () -> check(begun, limitMs, forAllMs));
       Stages.runAfter(begun.drained, check::cancel);
     }
     return begun;
   }
 
-  private void check(Attempt running, long limitMs) {
+  private void check(Attempt running, long limitMs, long forAllMs) {
+    long endOffset = running.successorsEnd.getAsLong();
     running.waitedMs += CHECK_MS;
-    running.idleMs = followersEnd() > running.reachedOffset ? 0 : running.idleMs + CHECK_MS;
-    running.reachedOffset = followersEnd();
-    if (running.waitedMs >= limitMs || running.idleMs >= NO_PROGRESS_MS) {
+    running.idleMs = endOffset > running.reachedOffset ? 0 : running.idleMs + CHECK_MS;
+    running.reachedOffset = endOffset;
+    if (running.waitedMs >= limitMs
+        || running.idleMs >= NO_PROGRESS_MS
+        || (running.waitedMs >= forAllMs && !lacksRecords(endOffset))) {
       running.drained.complete(null);
     }
   }

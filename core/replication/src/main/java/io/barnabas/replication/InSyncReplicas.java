@@ -143,6 +143,13 @@ final class InSyncReplicas {
     return follower != null && follower.endOffset() >= offset && isInSync(brokerId);
   }
 
+  /** Up to where the preferred replica has the log. -1 unless it is a follower in sync. */
+  long preferredEnd() {
+    int preferred = known.replicas().getFirst();
+    FollowerProgress follower = followers.get(preferred);
+    return follower != null && isInSync(preferred) ? follower.endOffset() : -1;
+  }
+
   void onIdleUntil(int brokerId, long timeNs) {
     FollowerProgress follower = followers.get(brokerId);
     if (follower != null) {

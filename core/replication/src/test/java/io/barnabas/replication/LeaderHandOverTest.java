@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Broker 1 leads, and the test plays its two followers and the controller. */
+/** Broker 1 leads, 3 is preferred, and the test plays its two followers and the controller. */
 class LeaderHandOverTest {
   private static final int EPOCH = 5;
-  private static final List<Integer> ALL = List.of(1, 2, 3);
+  private static final List<Integer> ALL = List.of(3, 1, 2);
 
   private final ScriptedCluster cluster = new ScriptedCluster();
   private final Replica replica = cluster.open(terms(new Assignment(SELF, EPOCH, 1, ALL, ALL), 2));
@@ -68,10 +68,22 @@ class LeaderHandOverTest {
     fetch(1, 3);
     CompletableFuture<OptionalLong> result = handOver(reason, false);
     assertThat(cluster.lastProposed())
-        .isEqualTo(reason == IsrChangeReason.RETURN ? ALL : List.of(2, 3));
+        .isEqualTo(reason == IsrChangeReason.RETURN ? ALL : List.of(3, 2));
     decide(ErrorCode.NEW_LEADER_ELECTED);
     assertThat(result).isCompletedWithValue(OptionalLong.of(1));
     assertThat(append(RequiredAcks.LEADER)).isCompletedExceptionally();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void onlyAReturnCanDoWithoutTheOtherFollower(IsrChangeReason reason) {
+    assertThat(append(RequiredAcks.LEADER)).isCompleted();
+    fetch(1, 3);
+
+    var _ = handOver(reason, true);
+    cluster.passMs(1_100);
+
+    assertThat(cluster.proposals).hasSize(reason == IsrChangeReason.RETURN ? 1 : 0);
   }
 
   @Test

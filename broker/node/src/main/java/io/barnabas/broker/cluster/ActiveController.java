@@ -29,6 +29,7 @@ import io.barnabas.protocol.message.AlterPartitionRequest;
 import io.barnabas.protocol.message.AssignReplicasToDirsRequest;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
+import io.barnabas.protocol.message.ElectLeadersRequest;
 import io.barnabas.protocol.message.EnvelopeResponse;
 import io.barnabas.quorum.QuorumMember;
 import io.barnabas.quorum.QuorumStore;
@@ -91,7 +92,9 @@ public final class ActiveController implements ControllerLink {
     /** A broker's own requests, which may be repeated. The controller writes before it responds. */
     REPORTS(500),
     /** Requests of clients, whose result a repetition could change. */
-    COMMANDS(PATIENCE_MS);
+    COMMANDS(PATIENCE_MS),
+    /** The response waits for hand-overs, and must not hold up other commands. */
+    ELECTIONS(PATIENCE_MS);
 
     final long waitMs;
 
@@ -107,6 +110,7 @@ public final class ActiveController implements ControllerLink {
             AllocateProducerIdsRequest _,
             BrokerRegistrationRequest _ ->
             REPORTS;
+        case ElectLeadersRequest _ -> ELECTIONS;
         default -> COMMANDS;
       };
     }

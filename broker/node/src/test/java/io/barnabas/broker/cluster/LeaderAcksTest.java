@@ -159,8 +159,10 @@ class LeaderAcksTest {
     topic.assertHealed();
   }
 
+  /** Null cancels. */
   private void reassign(Integer... replicas) {
-    var partition = new ReassignablePartition().replicas(List.of(replicas));
+    var partition =
+        new ReassignablePartition().replicas(replicas == null ? null : List.of(replicas));
     var wish = new ReassignableTopic().name("t").partitions(List.of(partition));
     topic.cluster.connect(4).ask(0, new AlterPartitionReassignmentsRequest().topics(List.of(wish)));
   }
@@ -219,5 +221,53 @@ class LeaderAcksTest {
 
     assertThat(topic.partition().replicas()).containsExactly(2, 3);
     assertThat(topic.partition().replicaSet().directories()).isEqualTo(directories.subList(1, 3));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void aReassignmentEndsAlthoughAFollowerAlwaysLags(int lagging) {
+    topic.cluster.link(1, lagging).slowBy(400_000_000);
+    produce(5, 10);
+
+    reassign(2);
+    for (int i = 0; i < 100 && topic.partition().replicas().size() > 1; i++) {
+      produce(1, 300);
+    }
+
+    assertThat(topic.partition().replicas()).containsExactly(2);
+    topic.pass(1);
+    assertThat(topic.read(2)).isEqualTo(topic.acknowledged);
+  }
+
+  @Test
+  void aCancelledReassignmentWaitsForItsNewLeader() {
+    reassign(1);
+    topic.pass(1);
+    topic.kill(3);
+    reassign(2, 3);
+    topic.cluster.await(() -> topic.partition().isr().contains(2));
+    assertThat(electPreferred().errorCode()).isZero();
+    topic.pass(1);
+    burstOverSlowLinks(2);
+
+    reassign((Integer[]) null);
+
+    topic.cluster.await(() -> topic.partition().replicas().equals(List.of(1)));
+    topic.pass(1);
+    assertThat(topic.read(1)).isEqualTo(topic.acknowledged);
+  }
+
+  @Test
+  void aWaitingElectionHoldsUpNoOtherCommand() {
+    reassign(2, 1, 3);
+    cutOff(false);
+    produce(1, 10);
+    topic.cluster.connect(1).send(2, new ElectLeadersRequest().topicPartitions(null));
+    topic.pass(1);
+    long startNs = topic.cluster.world().nowNs();
+
+    topic.create("other", Map.of());
+
+    assertThat(topic.cluster.world().nowNs() - startNs).isLessThan(2 * ReplicatedTopic.SECOND_NS);
   }
 }

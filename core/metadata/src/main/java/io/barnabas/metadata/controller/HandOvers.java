@@ -24,7 +24,7 @@ import java.util.concurrent.CompletionStage;
 final class HandOvers {
   /** The result of an election for as long as the leader has not handed over. */
   static final String PENDING =
-      "The leader has not handed over: it is unreachable, or an in-sync replica lacks records"
+      "The leader has not handed over: it is unreachable, or the preferred replica lacks records"
           + " that it has acknowledged. Try again later.";
 
   /** Outlasts the session of a silent leader, whose fencing elects the preferred replica. */

@@ -125,7 +125,16 @@ final class Reassignment {
           ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, ErrorCode.NO_REASSIGNMENT_IN_PROGRESS.message());
     }
     ReplicaPlan before = plan.reverted();
-    List<Integer> inSync = new ArrayList<>(topic.partitions().get(number).isr());
+    PartitionImage partition = topic.partitions().get(number);
+    if (plan.adding().contains(partition.leader())
+        && partition.isr().containsAll(before.replicas())) {
+      // As a reassignment back, it waits for the leader's hand-over.
+      elections
+          .moved(topic, number, plan.towards(before.replicas()), partition.isr())
+          .ifPresent(records::add);
+      return;
+    }
+    List<Integer> inSync = new ArrayList<>(partition.isr());
     inSync.retainAll(before.replicas());
     if (inSync.isEmpty()) {
       if (!elections.allowsUnclean(topic)) {

@@ -169,7 +169,8 @@ public final class Elections {
     PartitionImage partition = topic.partitions().get(number);
     Optional<PartitionChangeRecord> change =
         switch (reason) {
-          case RETURN -> preferred(topic, number);
+          case RETURN -> // The leader has checked the log of this replica only.
+              preferred(topic, number).filter(it -> it.leader() == partition.replicas().getFirst());
           case DISK -> withInSync(topic, number, inSync);
           case CUT ->
               reports != null && reports.confirmCut(partition, inSync, minimumOf(topic, number))
