@@ -25,7 +25,7 @@ class SessionSimulationTest {
   @Tag("long")
   @ParameterizedTest
   @CsvSource({
-    "PartitionLeader, advance, signal", // a new high watermark
+    "PartitionLeader, onCommitted, signal", // a new high watermark
     "PartitionFollower, follow, signal", // a new high watermark on a follower
     "LogEvents, onLogStartOffset, signal",
     "PartitionLeader, release, signal", // a deleted topic
