@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.client.Barnabas;
 import io.barnabas.client.ClientProperties;
+import io.barnabas.client.Deserializer;
+import io.barnabas.client.TopicPartition;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.conformance.broker.Broker;
 import io.barnabas.conformance.broker.BrokerProcess;
@@ -18,7 +20,10 @@ import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
@@ -143,6 +148,24 @@ class MisroutingTest {
       misroute();
 
       assertThat(barnabas.send(topic, "k", "v").offset()).as("the other's first").isZero();
+    }
+  }
+
+  @Test
+  void aConsumerTakesNoPositionAlongToTheOtherCluster() throws Exception {
+    try (Barnabas barnabas = Barnabas.connect(address());
+        Barnabas there = Barnabas.connect(other.bootstrapServers());
+        var consumer =
+            barnabas.consumer("moving-" + topic, Deserializer.string(), Deserializer.string())) {
+      List.of("first", "second").forEach(it -> there.send(topic, "k", it));
+      barnabas.send(topic, "k", "own");
+      consumer.assign(Set.of(new TopicPartition(topic, 0)));
+      Supplier<String> next = () -> consumer.poll(Duration.ofSeconds(60)).iterator().next().value();
+      assertThat(next.get()).isEqualTo("own");
+
+      misroute();
+
+      assertThat(next.get()).isEqualTo("first");
     }
   }
 
