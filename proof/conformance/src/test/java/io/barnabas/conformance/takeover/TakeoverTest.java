@@ -80,9 +80,11 @@ class TakeoverTest {
     goBack(release, settings, before);
   }
 
-  /** Kafka 3.9 has the new protocol of groups off unless it is asked for. */
+  /** Kafka 3 has the new protocol of groups off unless it is asked for. */
   private static List<String> groups(KafkaServer release) {
-    return release == KafkaServer.V3_9 ? List.of("classic") : List.of("classic", "consumer");
+    return release.compareTo(KafkaServer.V4_0) < 0
+        ? List.of("classic")
+        : List.of("classic", "consumer");
   }
 
   private void live(KafkaLife life, List<String> groups) throws IOException {
