@@ -34,6 +34,8 @@ public final class Journal {
   private final RecoveredEntries recovered;
   private final long foundSequence;
   private final DataLoss loss;
+  private final JournalCommits commits;
+  private final JournalPurge purge;
 
   /** The logs that something was found of and that are still there; null while all may be. */
   private volatile @Nullable Set<JournalKey> kept;
@@ -51,9 +53,11 @@ public final class Journal {
     this.bound =
         new JournalBound(
             found.files(), terms.fileCount(), maxFiles, plan -> compact(shard, disk, plan));
-    this.lane =
-        disk.commitLane(
-            new JournalCommits(terms, found.files(), bound, shard.budget().shards(), scheduler));
+    this.commits =
+        new JournalCommits(terms, found.files(), bound, shard.budget().shards(), scheduler);
+    this.lane = disk.commitLane(commits);
+    this.purge =
+        new JournalPurge(shard, it -> lane.submit(shard, it).thenApply(_ -> commits.isPurging()));
     this.rounds = disk.commitLane(new SegmentRounds(scheduler));
   }
 
@@ -140,6 +144,16 @@ public final class Journal {
     return foundSequence;
   }
 
+  /** The files up to this one are to be released at once: an earlier run's, and purged ones. */
+  public long urgentSequence() {
+    return Math.max(foundSequence, commits.purgedSequence());
+  }
+
+  /** A log has erased records. The files that may hold a copy are deleted within minutes. */
+  public void noteErased() {
+    purge.noteErased();
+  }
+
   /**
    * Has a shard told, as a task of it, of the sequence number of each file that is begun. The first
    * subscriber is told at once, the others before half of the file is full.
@@ -183,6 +197,7 @@ public final class Journal {
     if (wasFound(key)) {
       forgotten.add(key);
     }
+    noteErased();
     return cut(caller, key, 0).thenCompose(sequence -> release(caller, key, sequence));
   }
 
@@ -200,6 +215,7 @@ public final class Journal {
   /** Of what was found only these logs need anything; the others are gone. */
   public CompletionStage<Long> releaseAllBut(Shard caller, Set<JournalKey> keys) {
     kept = new HashSet<>(keys); // Set.copyOf is quadratic on the dense hash codes of partitions
+    noteErased(); // the earlier run may have ended before its purge
     recovered.keys().stream()
         .filter(key -> !keys.contains(key))
         .forEach(key -> Stages.watch(forget(caller, key)));
@@ -208,6 +224,7 @@ public final class Journal {
 
   /** Ends the journal; files that nobody needs are deleted. */
   public CompletionStage<Void> close(Shard caller) {
+    purge.close();
     CompletionStage<Void> ended = lane.submit(caller, new JournalRequest.End()).thenAccept(_ -> {});
     lane.close();
     rounds.close();

@@ -34,6 +34,8 @@ final class JournalCommits implements CommitWork<JournalRequest, Long> {
   private final List<JournalRequest.Subscribe> subscriptions = new ArrayList<>();
   private @Nullable CommitWriter writer;
   private boolean hasEnded;
+  private volatile long purgedSequence;
+  private volatile boolean isPurging;
 
   /** How many of the subscriptions have heard of the current file; all before the first file. */
   private int told = Integer.MAX_VALUE;
@@ -213,6 +215,7 @@ final class JournalCommits implements CommitWork<JournalRequest, Long> {
         subscriptions.add(subscription);
         bound.noteFlushed(subscription.shard().index(), 0);
       }
+      case JournalRequest.Purge(boolean isRepeated) -> purge(volume, isRepeated);
       case JournalRequest.End _ -> {
         hasEnded = true;
         files.close(volume);
@@ -223,13 +226,49 @@ final class JournalCommits implements CommitWork<JournalRequest, Long> {
     files.reuse(volume);
   }
 
+  /**
+   * Each repetition begins a file too. So a log that can't be flushed fills the journal's bound,
+   * which has its entries copied out.
+   */
+  private void purge(Volume volume, boolean isRepeated) {
+    if (!isRepeated) {
+      files.condemnAll();
+    }
+    isPurging = !hasEnded && files.hasCondemned();
+    try {
+      // On a full disk, appends need the room that the present files have.
+      if (isPurging && files.hasRoomForAnother(volume)) {
+        purgedSequence = files.lastSequence();
+        files.beginFresh(volume, writer().buffer());
+        told = 0;
+        tellUpTo(subscriptions.size(), files.lastSequence());
+      }
+    } catch (IOException e) {
+      LOG.warn("Erased records stay in the journal for now: {}", e.toString());
+      files.abandonCurrent();
+    }
+  }
+
+  /** The last file that a purge has closed. Any thread. */
+  long purgedSequence() {
+    return purgedSequence;
+  }
+
+  /** Whether the last purge found files that may hold erased records. Any thread. */
+  boolean isPurging() {
+    return isPurging;
+  }
+
   private void release(JournalRequest request) {
     switch (request) {
       case JournalRequest.Release release -> files.release(release);
       case JournalRequest.ReleaseOthers(var keys, long upTo) -> files.releaseOthers(keys, upTo);
       case JournalRequest.Flushed(int shard, long upTo) -> bound.noteFlushed(shard, upTo);
       case JournalRequest.Compacted _ -> bound.noteEnded();
-      case JournalRequest.Write _, JournalRequest.Subscribe _, JournalRequest.End _ -> {}
+      case JournalRequest.Write _,
+          JournalRequest.Subscribe _,
+          JournalRequest.Purge _,
+          JournalRequest.End _ -> {}
     }
   }
 }

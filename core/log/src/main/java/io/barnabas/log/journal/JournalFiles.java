@@ -38,6 +38,10 @@ final class JournalFiles {
   private final long foundSequence;
   private long lastSequence;
   private long previousEnd;
+
+  /** The files up to this one are deleted instead of reused; -1 for none. */
+  private long condemnedSequence = -1;
+
   private long committedBytes;
 
   /** What the reserve was seen to cover. A full disk shrinks it, so each file looks again. */
@@ -151,6 +155,34 @@ final class JournalFiles {
     syncNames(volume);
     checkpoint(volume);
     return begun;
+  }
+
+  /** Has the present files deleted as they come free, since they may hold erased records. */
+  void condemnAll() {
+    condemnedSequence = lastSequence;
+  }
+
+  /** A compacted file does not count: it has only what its logs still need. */
+  boolean hasCondemned() {
+    return condemnedFree() > 0 || cycling().anyMatch(it -> it.sequence <= condemnedSequence);
+  }
+
+  /** How many free files must go, in their order, until no condemned one is left. */
+  private int condemnedFree() {
+    return free.stream().map(it -> it.sequence() <= condemnedSequence).toList().lastIndexOf(true)
+        + 1;
+  }
+
+  boolean hasRoomForAnother(Volume volume) throws IOException {
+    return volume.usableBytes(folder) >= terms.fileBytes();
+  }
+
+  /** Continues in a file that has no earlier content. */
+  void beginFresh(Volume volume, ByteBuffer buffer) throws IOException {
+    setAsideStale(volume);
+    delete(volume, free.size());
+    closeCurrent();
+    begin(volume, buffer);
   }
 
   private Path newPath() {
@@ -291,7 +323,8 @@ final class JournalFiles {
   /** Takes back the oldest files that nobody needs; what is more than enough is deleted. */
   void reuse(Volume volume) throws IOException {
     freeUnneeded();
-    delete(volume, free.size() + (int) cycling().count() - terms.fileCount());
+    int surplus = free.size() + (int) cycling().count() - terms.fileCount();
+    delete(volume, condemnedSequence < 0 ? surplus : Math.max(surplus, condemnedFree()));
   }
 
   /** Touches no file, so it can follow a failure. */

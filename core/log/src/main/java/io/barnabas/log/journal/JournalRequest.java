@@ -38,6 +38,13 @@ sealed interface JournalRequest {
   record Compacted(@Nullable CompactedFile copy, @Nullable Throwable failure)
       implements JournalRequest {}
 
+  /**
+   * Continues in a new file, so that the older ones can be deleted.
+   *
+   * @param isRepeated whether nothing was erased since the last such request
+   */
+  record Purge(boolean isRepeated) implements JournalRequest {}
+
   /** The end of this run. */
   record End() implements JournalRequest {}
 }

@@ -69,7 +69,9 @@ record LogParts(
     LogAppender appender =
         new LogAppender(
             state, queue, changes, lanes.flush(), () -> Stages.watch(flusher.flushInBackground()));
-    DelayedDeletion deletion = new DelayedDeletion(state, lanes.flush());
+    DelayedDeletion deletion =
+        new DelayedDeletion(
+            state, lanes.flush(), journaled == null ? () -> {} : journaled::noteErased);
     LogTrimmer trimmer = new LogTrimmer(state, queue, appender, deletion, flusher::recoveryPoint);
     late.trimmer = trimmer;
     SegmentSwap swap = new SegmentSwap(state, queue, lanes.read(), deletion);

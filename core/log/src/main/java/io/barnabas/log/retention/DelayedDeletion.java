@@ -25,16 +25,24 @@ public final class DelayedDeletion {
 
   private final LogState state;
   private final Lane lane;
+  private final Runnable onErased;
 
   /** Null until there is something to delete. */
   private @Nullable Tasks tasks;
 
-  public DelayedDeletion(LogState state, Lane lane) {
+  /**
+   * Deletes on a lane.
+   *
+   * @param onErased hears at once that files have left the log
+   */
+  public DelayedDeletion(LogState state, Lane lane, Runnable onErased) {
+    this.onErased = onErased;
     this.state = state;
     this.lane = lane;
   }
 
   public void deleteLater(List<Path> files) {
+    onErased.run();
     DiskWork<Long> deletion =
         volume -> {
           for (Path file : files) {

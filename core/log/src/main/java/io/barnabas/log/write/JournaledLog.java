@@ -104,6 +104,11 @@ public final class JournaledLog {
     return owner.room();
   }
 
+  /** Records have left the log's segments, so their copies must leave the journal. */
+  public void noteErased() {
+    journal.noteErased();
+  }
+
   long bypassBytes() {
     return journal.terms().bypassBytes();
   }
@@ -222,6 +227,7 @@ public final class JournaledLog {
     end();
     parts.clear();
     owner.forget(this);
+    noteErased();
     CompletionStage<Long> forgotten =
         isUsed || journal.recovered(key).flushedOffset() > 0
             ? journal.forget(shard, key)

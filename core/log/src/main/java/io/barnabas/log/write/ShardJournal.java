@@ -157,7 +157,7 @@ public final class ShardJournal {
 
   void noteDirty(JournaledLog log) {
     dirty.add(log);
-    if (log.oldestSequence() <= journal.foundSequence() || isFull()) {
+    if (log.oldestSequence() <= journal.urgentSequence() || isFull()) {
       flushOldest();
     }
   }
@@ -212,7 +212,7 @@ public final class ShardJournal {
 
   /** The newest file that should be free by now: half of the files are for what comes next. */
   long dueSequence() {
-    return Math.max(journal.foundSequence(), lastSequence - journal.terms().fileCount() / 2);
+    return Math.max(journal.urgentSequence(), lastSequence - journal.terms().fileCount() / 2);
   }
 
   /** Of a log that was cut where it had been flushed, the flush only lets the files go. */
