@@ -36,11 +36,12 @@ if [ "x${KAFKA_HEAP_OPTS:-}" = "x" ]; then
   export KAFKA_HEAP_OPTS="-Xms48m"
 fi
 
-# JMX_PORT alone opens a port without a login, so only on loopback. Any JMX option of the operator's ends that.
+# JMX_PORT alone opens a port without a login, so only on loopback. The operator ends that with any JMX option in
+# KAFKA_JMX_OPTS, or with a host or a login elsewhere.
 jmx=${KAFKA_JMX_OPTS:-}
 if [ -n "${JMX_PORT:-}" ]; then
-  case "$jmx ${KAFKA_OPTS:-} ${EXTRA_ARGS:-}" in
-    *jmxremote* | *java.rmi.server.hostname*) loopback= ;;
+  case "$jmx | ${KAFKA_OPTS:-} ${EXTRA_ARGS:-}" in
+    *jmxremote*' | '* | *jmxremote.host=* | *jmxremote.authenticate=true* | *java.rmi.server.hostname*) loopback= ;;
     *) loopback='-Dcom.sun.management.jmxremote.host=127.0.0.1 -Djava.rmi.server.hostname=127.0.0.1' ;;
   esac
   jmx="-Dcom.sun.management.jmxremote.rmi.port=$JMX_PORT $loopback

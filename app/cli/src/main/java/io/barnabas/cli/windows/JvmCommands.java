@@ -77,8 +77,10 @@ public record JvmCommands(Path home, Map<String, String> variables) {
       options.addAll(words("KAFKA_JMX_OPTS", ""));
     } else {
       options.add(prefix + ".rmi.port=" + port);
-      String given = text("KAFKA_JMX_OPTS", "") + text("KAFKA_OPTS", "");
-      if (!given.contains("jmxremote") && !given.contains("java.rmi.server.hostname")) {
+      String given = text("KAFKA_JMX_OPTS", "") + " " + text("KAFKA_OPTS", "");
+      if (!text("KAFKA_JMX_OPTS", "").contains("jmxremote")
+          && Stream.of("jmxremote.host=", "jmxremote.authenticate=true", "java.rmi.server.hostname")
+              .noneMatch(given::contains)) {
         options.addAll(List.of(prefix + ".host=127.0.0.1", "-Djava.rmi.server.hostname=127.0.0.1"));
       }
       options.addAll(
