@@ -154,6 +154,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.instance }} has used {{ $value }}% of its limit on {{ $labels.limit }}'
+      - alert: BarnabasCertificateExpiring
+        expr: barnabas_certificate_expiring > 0
+        labels: {severity: warning}
+        annotations:
+          summary: 'The certificate of listener {{ $labels.listener }} on {{ $labels.instance }} expires soon, or has expired'
       - alert: BarnabasUnexpectedFailure
         expr: barnabas_tasks_recentlyfailedcount > 0
         labels: {severity: warning}

@@ -46,6 +46,7 @@ tls:
 
 auth:
   adminSecret: ''  # a Secret with the key "password", for the user admin; turns on SCRAM-SHA-512 and ACLs
+  nodeSecret: ''  # a Secret with the key "passwords", for the nodes' own login; without it the chart makes one
   superUsers: []  # user names in addition to admin
 
 # The safeguards that an upgrade may turn off: tls, logins, authorizer, or the name of an ssl.client.auth setting.

@@ -13,13 +13,13 @@ require_previous_release() {
   [ ! -s "$run/older" ] || fail "$too_old"
 }
 
-# Fails if a user was dropped from the values, because that user would keep its password and ACLs.
+# Fails if a user was dropped from the values, because an upgrade that forgets its values would delete all users.
 # The pattern relies on Helm sorting the JSON keys.
 require_users() {
   local user
   while read -r user; do
     [[ " $USERS " == *" $user "* || " $ALLOW_REMOVING " == *" users.$user "* ]] ||
-      fail "users.$user is gone from the values, but could still log in. Give it deleted: true, or keep it with allowRemoving={users.$user}."
+      fail "users.$user is gone from the values. Delete it with deleted: true, or keep it with allowRemoving={users.$user}."
   done < <(grep -soE '("deleted":true,)?"name":"[^"]+","passwordVariable"' "$release/declared.json" |
     grep -v '^"deleted"' | cut -d '"' -f 4)
 }

@@ -13,6 +13,11 @@
 {{- or .Values.fullnameOverride $renamed (include "barnabas.defaultName" .) }}
 {{- end }}
 
+{{/* The Secret with the passwords of the nodes' own user. */}}
+{{- define "barnabas.nodeSecret" -}}
+{{ default (print (include "barnabas.name" .) "-node-login") .Values.auth.nodeSecret }}
+{{- end }}
+
 {{- define "barnabas.service" -}}
 {{ include "barnabas.name" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}

@@ -35,11 +35,13 @@
 {{- if $values.auth.adminSecret }}
 {{- $_ := merge $defaults (dict
   "authorizer.class.name" "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
+  "console.users.pattern" "(?!admin$).*"
   "sasl.enabled.mechanisms" "SCRAM-SHA-512") }}
 {{- $_ := merge $fixed (dict
   "sasl.mechanism.controller.protocol" "SCRAM-SHA-512"
   "sasl.mechanism.inter.broker.protocol" "SCRAM-SHA-512"
-  "super.users" (printf "User:%s" (prepend (default list $values.auth.superUsers) "admin" | join ";User:"))) }}
+  "sasl.node.passwords.location" "/etc/barnabas/node-login/passwords"
+  "super.users" (printf "User:%s" (concat (list "admin") (default list $values.auth.superUsers) (list "barnabas-node") | join ";User:"))) }}
 {{- range list "client" "internal" "forwarded" "external" "controller" }}
 {{- $_ := set $fixed (printf "listener.name.%s.scram-sha-512.sasl.jaas.config" .) "${dir:/run/barnabas:login}" }}
 {{- end }}

@@ -51,6 +51,9 @@ spec:
       annotations: {{ toJson $pod.annotations }}
     spec:
       {{- include "barnabas.pod" (list $ true) | nindent 6 }}
+        {{- if $.Values.auth.adminSecret }}
+        - {name: node-login, secret: {secretName: {{ include "barnabas.nodeSecret" $ | quote }}}}
+        {{- end }}
         {{- range $pod.volumes }}
         - {{ toJson . }}
         {{- end }}
@@ -72,6 +75,9 @@ spec:
         - name: barnabas
           {{- include "barnabas.container" (list $ "client" "node") | nindent 10 }}
             - {name: data, mountPath: /var/lib/barnabas}
+            {{- if $.Values.auth.adminSecret }}
+            - {name: node-login, mountPath: /etc/barnabas/node-login, readOnly: true}
+            {{- end }}
             {{- range $pod.volumeMounts }}
             - {{ toJson . }}
             {{- end }}

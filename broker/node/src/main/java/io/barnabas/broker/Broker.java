@@ -3,7 +3,6 @@ package io.barnabas.broker;
 import static io.barnabas.environment.Stages.recovery;
 
 import io.barnabas.broker.access.AccessControl;
-import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.console.InnerClients;
 import io.barnabas.broker.console.InnerView;
 import io.barnabas.broker.feature.NodeFeature;
@@ -32,6 +31,7 @@ import io.barnabas.environment.Stages;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.observability.audit.AuditLog;
 import io.barnabas.observability.export.MetricsText;
 import io.barnabas.observability.http.ListenerAccess;
 import io.barnabas.observability.status.ObservedBroker;
@@ -157,7 +157,7 @@ public final class Broker {
     AccessControl access =
         AccessControl.ofBroker(config.authorizer(), member.image(), audit)
             .with(network.plugins(), network.plugins().authorizer());
-    BrokerParts parts = parts(config, member, access, listeners, coordination);
+    BrokerParts parts = parts(config, member, access, listeners, coordination, network);
     AtomicReference<Function<Shard, Transport>> toBrokers = new AtomicReference<>();
     BrokerMetrics metrics =
         new BrokerMetrics(
@@ -283,7 +283,8 @@ public final class Broker {
       ClusterMember member,
       AccessControl access,
       ListenerNames listeners,
-      Coordination coordination) {
+      Coordination coordination,
+      Network network) {
     return new BrokerParts(
         config,
         member.image(),
@@ -295,7 +296,8 @@ public final class Broker {
             member.partitions(), member.logDirWatch()::states, member.logDirWatch()::isCordoned),
         member.logDirMoves()::alter,
         coordination,
-        member.quorum());
+        member.quorum(),
+        network::findings);
   }
 
   /** A start that fails late leaves the directories as a stop does. */
@@ -324,6 +326,10 @@ public final class Broker {
         .thenCompose(_ -> plugins.ready(member.home()))
         .thenApply(_ -> this)
         .exceptionallyCompose(recovery(failure -> closeAfter(failure, listeners)));
+  }
+
+  AuditLog audit() {
+    return controller.audit();
   }
 
   /** Where it listens, in the order of the configuration. */

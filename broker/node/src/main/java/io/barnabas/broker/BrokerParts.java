@@ -21,6 +21,8 @@ import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.Transport;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.KnownFeature;
+import io.barnabas.metadata.image.UndecidedRetention;
+import io.barnabas.observability.status.TaskStatus;
 import io.barnabas.quorum.QuorumStore;
 import io.barnabas.replication.fetch.FetchSessions;
 import java.util.List;
@@ -28,6 +30,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Gives the handlers of a broker what they work with.
@@ -45,7 +48,8 @@ public record BrokerParts(
     LogDirReport logDirs,
     LogDirChange logDirChange,
     Coordination coordination,
-    Optional<ActiveController> leader)
+    Optional<ActiveController> leader,
+    Supplier<List<String>> securityFindings)
     implements NodeParts {
   @Override
   public Optional<QuorumStore> quorum() {
@@ -55,6 +59,14 @@ public record BrokerParts(
   @Override
   public ClientQuotas quotas() {
     return new ClientQuotas(image, partitions.shards(), config.quotas(), config.controllerQuotas());
+  }
+
+  /** The lines that the node adds to its {@link TaskStatus}. */
+  List<String> findings() {
+    return Stream.concat(
+            UndecidedRetention.warning(image.get()).map(TaskStatus.RISK::concat).stream(),
+            securityFindings.get().stream())
+        .toList();
   }
 
   HostedCoordinators<GroupCoordinator> groups() {

@@ -84,6 +84,7 @@ public final class BrokerProcess {
           Broker.start(config, shards.all(), network, hostName, features, control)
               .toCompletableFuture()
               .join();
+      broker.audit().storeChangesIn(Path.of(config.storage().logDirs().getFirst()));
       broker.follow(network::follow);
       broker.follow(limits::follow);
       broker
@@ -95,6 +96,7 @@ public final class BrokerProcess {
                   budget.shards(),
                   limits.transport()::requestMemoryBytes,
                   fitted.requestBytes()));
+      broker.metrics().watch(network.certificates());
       broker.metrics().countFailures(network.plugins());
       broker.metrics().countConnections(limits.transport()::connectionUsage);
       Shard home = shards.all().getFirst();
@@ -137,6 +139,7 @@ public final class BrokerProcess {
     shards.all().forEach(it -> ProcessTasks.remove(it.supervisor()));
     network.close();
     broker.stop().toCompletableFuture().join();
+    broker.audit().close();
     network.plugins().close();
     diskThreads.close();
     shards.close();

@@ -46,7 +46,7 @@ final class ControllerApis {
                       it.nodeId(),
                       /* isController= */ true,
                       Optional.empty(),
-                      Optional::empty,
+                      it.securityFindings(),
                       new DescribeControllerHandler(
                           it.nodeId(),
                           it.quorum().orElseThrow().listenerName(),

@@ -1,7 +1,6 @@
 package io.barnabas.broker;
 
 import io.barnabas.broker.access.AccessControl;
-import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.cluster.InternalTopics;
@@ -31,6 +30,7 @@ import io.barnabas.metadata.session.Balancer;
 import io.barnabas.metadata.session.BrokerSessions;
 import io.barnabas.metadata.session.LeaderBalance;
 import io.barnabas.metadata.session.TopicGrowth;
+import io.barnabas.observability.audit.AuditLog;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Principal;
@@ -78,7 +78,7 @@ final class ControllerEndpoint implements ClusterMember.Door {
     this.home = home;
     this.network = network;
     this.hostName = hostName;
-    this.audit = new AuditLog(home);
+    this.audit = new AuditLog(home.clock()::wallMs);
   }
 
   /** Counts the requests to the controller, to be used on that shard. */
@@ -166,7 +166,8 @@ final class ControllerEndpoint implements ClusterMember.Door {
                     AccessControl.ofController(config.authorizer(), image::get, audit)
                         .with(network.plugins(), network.plugins().authorizer()),
                     sessions,
-                    quorum.store()))
+                    quorum.store(),
+                    network::findings))
             .with(refusing(quorum.olderNodes()), ProduceRule.NONE);
     Entrance entrance = new Entrance(config, image::get, network);
     Entrance.Service service =

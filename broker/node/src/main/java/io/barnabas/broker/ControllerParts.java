@@ -9,6 +9,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.session.BrokerSessions;
 import io.barnabas.metadata.store.SharedStore;
 import io.barnabas.quorum.QuorumStore;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -24,7 +25,8 @@ record ControllerParts(
     ControllerClient controller,
     AccessControl access,
     BrokerSessions sessions,
-    SharedStore store)
+    SharedStore store,
+    Supplier<List<String>> securityFindings)
     implements NodeParts {
   int nodeId() {
     return config.nodeId();

@@ -68,7 +68,6 @@ import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.security.LoggedInAlready;
 import io.barnabas.metadata.controller.Command;
-import io.barnabas.metadata.image.UndecidedRetention;
 import io.barnabas.plugin.Telemetry;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
@@ -134,7 +133,7 @@ public final class ServedApis {
                       it.config().nodeId(),
                       /* isController= */ false,
                       it.leader(),
-                      () -> UndecidedRetention.warning(it.image().get()),
+                      it::findings,
                       new DescribeClusterHandler(it.image(), it.listeners()))),
           broker(
               ApiKey.DESCRIBE_TOPIC_PARTITIONS,

@@ -101,6 +101,11 @@ public record HttpEndpoint(
     return needsCertificate(current, listener);
   }
 
+  /** Whether it also serves clients as it did before it was secured. */
+  public boolean isKeptOpen(BrokerConfig config) {
+    return OpenListeners.isKeptOpen(config, listener.protocol());
+  }
+
   /** Returns an {@code ssl.*} setting, or null if it is unset. */
   public @Nullable String tlsSetting(BrokerConfig current, String name) {
     return name.equals(CLIENT_AUTH)

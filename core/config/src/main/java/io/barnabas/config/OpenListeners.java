@@ -9,7 +9,19 @@ import java.util.stream.Stream;
 
 /** Warns of listeners at which everybody on the network may do everything. */
 public final class OpenListeners {
+  public static final String KEEP_OPEN = "security.keep.open";
+
   private OpenListeners() {}
+
+  /** Whether a secured listener also serves plaintext without a login. */
+  public static boolean isKeptOpen(BrokerConfig config, Listener.SecurityProtocol protocol) {
+    return protocol == Listener.SecurityProtocol.SASL_SSL
+        && "true".equalsIgnoreCase(config.layers().statics().getOrDefault(KEEP_OPEN, "").strip());
+  }
+
+  private static boolean encrypts(BrokerConfig config, Listener listener) {
+    return listener.protocol().isEncrypted() && !isKeptOpen(config, listener.protocol());
+  }
 
   /** A line for each; none where an authorizer keeps the nameless out. */
   static List<String> warnings(BrokerConfig config) {
@@ -19,8 +31,9 @@ public final class OpenListeners {
             .filter(listener -> !asksWho(config, listener) && !isLoopback(listener.host()))
             .map(
                 listener ->
-                    "Everybody who reaches %s may read, change and delete everything. To let in only those you know: bin/barnabas secure"
-                        .formatted(listener))
+                    "Everybody who reaches %s may read, change and delete everything. To let in only those you know: bin/barnabas secure%s"
+                        .formatted(
+                            listener, isKeptOpen(config, listener.protocol()) ? " --finish" : ""))
             .toList();
   }
 
@@ -33,7 +46,7 @@ public final class OpenListeners {
     if (!config.layers().statics().getOrDefault("authorizer.class.name", "").isBlank()) {
       found.add(LastRun.Protection.ACLS);
     }
-    if (all(config).anyMatch(it -> it.protocol().isEncrypted())) {
+    if (all(config).anyMatch(it -> encrypts(config, it))) {
       found.add(LastRun.Protection.TLS);
     }
     return found;
@@ -41,9 +54,7 @@ public final class OpenListeners {
 
   /** The listeners without TLS that other machines can reach. */
   public static List<Listener> unencrypted(BrokerConfig config) {
-    return all(config)
-        .filter(it -> !it.protocol().isEncrypted() && !isLoopback(it.host()))
-        .toList();
+    return all(config).filter(it -> !encrypts(config, it) && !isLoopback(it.host())).toList();
   }
 
   private static Stream<Listener> all(BrokerConfig config) {
@@ -61,7 +72,8 @@ public final class OpenListeners {
     boolean wantsCertificate =
         listener.protocol().isEncrypted()
             && "required".equalsIgnoreCase(config.textOf(listener.name(), "ssl.client.auth"));
-    return listener.protocol().hasLogin() || wantsCertificate;
+    return (listener.protocol().hasLogin() || wantsCertificate)
+        && !isKeptOpen(config, listener.protocol());
   }
 
   /** Only this machine reaches these. */

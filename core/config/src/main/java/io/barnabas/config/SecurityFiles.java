@@ -1,12 +1,15 @@
 package io.barnabas.config;
 
+import io.barnabas.environment.text.UserText;
+import io.barnabas.environment.text.UserTextException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
- * Locates the keystore and truststore written by {@code barnabas secure}. They are kept and copied
+ * Locates the stores and passwords written by {@code barnabas secure}. They are kept and copied
  * with the settings file, but the configured paths may be relative, or point into an earlier
  * installation.
  */
@@ -21,10 +24,20 @@ public final class SecurityFiles {
   /** Where the image expects the volume for certificates and passwords. */
   public static final String CONTAINER_FOLDER = "/opt/barnabas/config/security";
 
+  /** The user as whom nodes log in at each other. */
+  public static final String NODE_USER = "barnabas-node";
+
+  /** The setting that names the file with that user's passwords. */
+  public static final String NODE_PASSWORDS = "sasl.node.passwords.location";
+
   private static final Map<String, String> STORES =
       Map.of(
-          "ssl.keystore.location", "security/broker.pem",
-          "ssl.truststore.location", "security/ca.pem");
+          "ssl.keystore.location",
+          "security/broker.pem",
+          "ssl.truststore.location",
+          "security/ca.pem",
+          NODE_PASSWORDS,
+          "security/node-passwords");
 
   private SecurityFiles() {}
 
@@ -44,6 +57,11 @@ public final class SecurityFiles {
           }
         });
     return followed;
+  }
+
+  /** The passwords in a file of {@link #NODE_PASSWORDS}, the newest first. Blocks. */
+  public static List<String> nodePasswordsIn(Path file) throws UserTextException {
+    return UserText.read(file).lines().map(UserText::strip).filter(it -> !it.isEmpty()).toList();
   }
 
   /**

@@ -3,6 +3,7 @@ package io.barnabas.config;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -28,6 +29,15 @@ public record ZooKeeperSettings(
       throw new InvalidConfigException(
           "ZooKeeper's address has the form host:port,host:port/chroot, not '" + connect + "'");
     }
+  }
+
+  /** Why anybody who reaches the ensemble can take the cluster over; empty if they can't. */
+  public Optional<String> exposure() {
+    return protectsZnodes
+        ? Optional.empty()
+        : Optional.of(
+            "whoever reaches ZooKeeper at %s can replace every password and ACL. Give the brokers a login there and set zookeeper.set.acl=true, or move the metadata to KRaft; see docs/security.md#zookeeper"
+                .formatted(connect));
   }
 
   /** For a tool that has an address and nothing else. */

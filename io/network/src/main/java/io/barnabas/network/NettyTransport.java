@@ -9,7 +9,6 @@ import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
 import io.barnabas.environment.Tasks;
-import io.barnabas.environment.Transport;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.Listening;
 import io.barnabas.network.tls.TlsContext;
@@ -93,7 +92,7 @@ public final class NettyTransport implements TlsCapableTransport {
    * @throws io.barnabas.security.tls.InvalidTlsException if a key or certificate can't be read
    */
   @Override
-  public Transport withTls(Supplier<TlsSettings> settings) {
+  public TlsTransport withTls(Supplier<TlsSettings> settings) {
     TlsContext context = new TlsContext(settings);
     Runnable refresh =
         () -> Thread.ofVirtual().name("certificates").start(() -> Defects.guard(context::refresh));

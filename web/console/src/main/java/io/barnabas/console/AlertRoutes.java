@@ -24,7 +24,7 @@ record AlertRoutes(Watch watch) {
     changes.change(
         "POST",
         "/api/alerts/silence",
-        request -> "silence " + request.body(Silence.class).about(),
+        request -> inWords(request.body(Silence.class)),
         done(this::silence));
     changes.change(
         "POST",
@@ -84,6 +84,11 @@ record AlertRoutes(Watch watch) {
                 all.recent(),
                 all.isCurrent()),
             alerts.folded()));
+  }
+
+  private static String inWords(Silence silence) {
+    return (silence.untilMs() > System.currentTimeMillis() ? "silence " : "end the silence of ")
+        + silence.about();
   }
 
   private void silence(Request request) {

@@ -3,6 +3,7 @@ package io.barnabas.console;
 import io.barnabas.console.login.Administrator;
 import io.barnabas.console.login.LoginConfig;
 import io.barnabas.console.login.Logins;
+import io.barnabas.console.login.Passwords;
 import io.barnabas.console.remote.ClusterAddress;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Routes;
@@ -16,6 +17,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Serves the web console, in a broker or by itself. It takes samples from the start, whether
@@ -23,7 +26,10 @@ import java.util.function.Predicate;
  */
 public final class Console implements AutoCloseable {
 
+  private static final Logger LOG = LoggerFactory.getLogger(Console.class);
+
   private final WebServer server;
+  private final ConsoleHost host;
   private final Logins logins;
   private final Optional<ShownCluster> own;
   private final OtherClusters others;
@@ -35,6 +41,7 @@ public final class Console implements AutoCloseable {
       List<ClusterAddress> configured,
       LoginConfig login)
       throws IOException {
+    this.host = host;
     server = WebServer.open(config, site);
     logins =
         new Logins(
@@ -42,12 +49,36 @@ public final class Console implements AutoCloseable {
             host.accounts(),
             InstantSource.system(),
             host::note,
-            login);
+            login,
+            new Behind(config));
     own =
         host instanceof ObservedBroker broker
             ? Optional.of(new ShownCluster("", broker, host, config))
             : Optional.empty();
     others = new OtherClusters(host, config, configured);
+    if (logins.isOpen() && new Behind(config).needsCredentials()) {
+      LOG.warn(
+          "The console holds credentials, so it needs a login. Set its password with bin/barnabas password --log-dir {}",
+          config.logDirs().getFirst());
+    }
+  }
+
+  private final class Behind implements Logins.Shown {
+    private final ConsoleConfig config;
+
+    Behind(ConsoleConfig config) {
+      this.config = config;
+    }
+
+    @Override
+    public boolean needsCredentials() {
+      return config.hasCredentials() || others.haveCredentials();
+    }
+
+    @Override
+    public void setPassword(String user, String password) {
+      own.orElseThrow().clients().run(cluster -> Passwords.set(cluster, user, password));
+    }
   }
 
   /** Begins to listen, in a broker. */
@@ -75,7 +106,8 @@ public final class Console implements AutoCloseable {
   /** Begins to listen, without a broker. */
   public static Console startAlone(ConsoleConfig config, Site site, List<ClusterAddress> clusters)
       throws IOException {
-    return new Console(config, site, new LoneHost(), clusters, LoginConfig.DEFAULT)
+    return new Console(
+            config, site, new LoneHost(config.logDirs().getFirst()), clusters, LoginConfig.DEFAULT)
         .serve(new Routes());
   }
 
@@ -85,7 +117,7 @@ public final class Console implements AutoCloseable {
         forAll,
         () ->
             others
-                .addTo(own.map(ShownCluster::routes).orElseGet(Routes::new))
+                .addTo(own.map(ShownCluster::routes).orElseGet(Routes::new), logins::isOpen)
                 .get("/ke", _ -> new Answer.Redirect("/")),
         logins);
     return this;
@@ -104,5 +136,8 @@ public final class Console implements AutoCloseable {
     server.close();
     own.ifPresent(ShownCluster::close);
     others.close();
+    if (host instanceof LoneHost lone) {
+      lone.close();
+    }
   }
 }

@@ -2,6 +2,7 @@ package io.barnabas.console;
 
 import io.barnabas.console.connect.ConnectAddress;
 import io.barnabas.console.history.HistoryAddress;
+import io.barnabas.console.outgoing.Url;
 import io.barnabas.console.post.Channel;
 import io.barnabas.console.registry.RegistrySource;
 import io.barnabas.console.web.Endpoint;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Where the console is to be found.
@@ -67,6 +69,16 @@ public record ConsoleConfig(
         alertChannels,
         connect,
         sources);
+  }
+
+  /** Whether the console logs in at Connect or at a schema registry. */
+  boolean hasCredentials() {
+    return Stream.concat(
+            connect.values().stream().map(ConnectAddress::servers),
+            registries.values().stream()
+                .map(it -> it instanceof RegistrySource.Outside(var urls) ? urls : List.<Url>of()))
+        .flatMap(List::stream)
+        .anyMatch(it -> !it.user().isEmpty() || !it.password().isEmpty());
   }
 
   /** Where the console keeps a file. */

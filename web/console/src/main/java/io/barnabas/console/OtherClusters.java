@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +42,11 @@ final class OtherClusters implements AutoCloseable {
   /**
    * @param added empty for one that is configured
    */
-  private record Other(RemoteCluster remote, ShownCluster shown, Optional<AddedCluster> added) {
+  private record Other(
+      RemoteCluster remote,
+      ShownCluster shown,
+      Optional<AddedCluster> added,
+      boolean hasCredentials) {
     Row row() {
       return new Row(
           remote.address().name(),
@@ -86,19 +91,31 @@ final class OtherClusters implements AutoCloseable {
 
   private void show(RemoteCluster remote, Optional<AddedCluster> added) {
     String name = remote.address().name();
-    ConsoleConfig own =
-        added
-            .flatMap(AddedCluster::registry)
-            .map(registry -> config.withRegistries(Map.of(name, registry)))
-            .orElse(config);
+    ConsoleConfig own = configOf(added);
+    boolean hasCredentials = remote.address().hasCredentials() || own.hasCredentials();
     all.computeIfAbsent(
-        name, _ -> new Other(remote, new ShownCluster(name, remote, host, own), added));
+        name,
+        _ -> new Other(remote, new ShownCluster(name, remote, host, own), added, hasCredentials));
   }
 
-  Routes addTo(Routes routes) {
+  private ConsoleConfig configOf(Optional<AddedCluster> added) {
+    return added
+        .flatMap(it -> it.registry().map(registry -> Map.of(it.name(), registry)))
+        .map(config::withRegistries)
+        .orElse(config);
+  }
+
+  boolean haveCredentials() {
+    return all.values().stream().anyMatch(Other::hasCredentials);
+  }
+
+  /**
+   * @param isOpen whether the console has no password yet
+   */
+  Routes addTo(Routes routes, BooleanSupplier isOpen) {
     return routes
         .get("/api/clusters", request -> Answer.json(page(request)))
-        .add("POST", "/api/clusters", guarded(this::add))
+        .add("POST", "/api/clusters", guarded(request -> add(request, isOpen.getAsBoolean())))
         .add("DELETE", "/api/clusters/{name}", guarded(this::remove))
         .mount(
             "/api/clusters/",
@@ -120,7 +137,7 @@ final class OtherClusters implements AutoCloseable {
             : List.of());
   }
 
-  private synchronized Answer add(Request request) throws IOException {
+  private synchronized Answer add(Request request, boolean isOpen) throws IOException {
     AddedCluster added = request.body(AddedCluster.class);
     if (all.containsKey(added.name())) {
       throw new BadRequestException(
@@ -129,6 +146,11 @@ final class OtherClusters implements AutoCloseable {
     if (all.size() >= MAX_CLUSTERS) {
       throw new BadRequestException(
           "a console shows " + MAX_CLUSTERS + " clusters at most; remove one first");
+    }
+    if (isOpen
+        && (added.address().hasCredentials() || configOf(Optional.of(added)).hasCredentials())) {
+      throw new BadRequestException(
+          "every visitor could use these credentials. Give the console a password first, with Password… in the menu");
     }
     RemoteCluster remote = new RemoteCluster(added.address());
     remote.traffic();

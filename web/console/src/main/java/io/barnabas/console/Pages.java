@@ -5,6 +5,7 @@ import io.barnabas.client.admin.ListedGroup;
 import io.barnabas.config.acl.Operation;
 import io.barnabas.config.acl.ResourcePattern;
 import io.barnabas.config.acl.ResourceType;
+import io.barnabas.console.access.ConnectedAccount;
 import io.barnabas.console.access.Permissions;
 import io.barnabas.console.access.Sight;
 import io.barnabas.console.access.UserRoutes;
@@ -27,6 +28,7 @@ import io.barnabas.console.overview.TrafficHistory;
 import io.barnabas.console.queue.QueueRoutes;
 import io.barnabas.console.registry.ShownRegistry;
 import io.barnabas.console.registry.SubjectRoutes;
+import io.barnabas.console.remote.RemoteCluster;
 import io.barnabas.console.schema.Schemas;
 import io.barnabas.console.sql.QueryCsv;
 import io.barnabas.console.sql.QueryRun;
@@ -36,21 +38,21 @@ import io.barnabas.console.web.Csv;
 import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
+import io.barnabas.observability.status.AuditEvent;
 import io.barnabas.observability.status.ClusterHealth;
-import io.barnabas.observability.status.ConsoleHost;
 import io.barnabas.observability.status.ObservedBroker;
 import io.barnabas.observability.status.ObservedCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Answers what the pages ask for. */
 final class Pages {
   private static final int KEPT_MS = 2_000;
 
-  private final ConsoleHost host;
+  private final Supplier<List<AuditEvent>> events;
   private final AuditSink audit;
   private final ObservedCluster observed;
   private final TrafficHistory traffic;
@@ -62,14 +64,14 @@ final class Pages {
   private final BrokerAddresses addresses;
 
   Pages(
-      ConsoleHost host,
+      Supplier<List<AuditEvent>> events,
       AuditSink audit,
       ObservedCluster observed,
       Clients clients,
       TrafficHistory traffic,
       Watch watch,
       Schemas schemas) {
-    this.host = host;
+    this.events = events;
     this.audit = audit;
     this.observed = observed;
     this.clients = clients;
@@ -117,14 +119,24 @@ final class Pages {
     routes.get("/api/audit", this::audit);
     groups.addTo(routes, changes);
     new AlertRoutes(watch).addTo(routes, changes);
+    var connected =
+        new ConnectedAccount(
+            () ->
+                observed instanceof RemoteCluster remote
+                    ? remote.address().account()
+                    : Optional.empty());
     new UserRoutes(
             clients,
-            observed instanceof ObservedBroker own ? own.accounts().superUsers() : Set.of())
+            observed instanceof ObservedBroker own ? Optional.of(own.accounts()) : Optional.empty(),
+            connected)
         .addTo(routes, changes);
     var managed =
         new ManagedUsers(
             user -> !(observed instanceof ObservedBroker own) || own.accounts().mayManage(user));
-    return routes.guarded(managed::guard).guarded(new Permissions(audit)::guard);
+    return routes
+        .guarded(managed::guard)
+        .guarded(connected::guard)
+        .guarded(new Permissions(audit)::guard);
   }
 
   private BrokerPage brokers(ClusterState state) {
@@ -176,10 +188,10 @@ final class Pages {
     return Answer.json(
         paging.isWanted()
             ? paging.page(
-                host.audit().stream().filter(it -> kind.isEmpty() || it.kind().name().equals(kind)),
+                events.get().stream().filter(it -> kind.isEmpty() || it.kind().name().equals(kind)),
                 it -> it.principal() + " " + it.host() + " " + it.what(),
                 Map.of())
-            : host.audit());
+            : events.get());
   }
 
   private Answer sql(Request request) {

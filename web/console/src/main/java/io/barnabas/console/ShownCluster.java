@@ -11,6 +11,7 @@ import io.barnabas.console.registry.ShownRegistry;
 import io.barnabas.console.schema.Schemas;
 import io.barnabas.console.web.Routes;
 import io.barnabas.environment.real.BlockingTask;
+import io.barnabas.observability.status.AuditEvent;
 import io.barnabas.observability.status.ConsoleHost;
 import io.barnabas.observability.status.ObservedCluster;
 import io.barnabas.observability.status.ObservedNode;
@@ -27,7 +28,7 @@ final class ShownCluster implements AutoCloseable {
 
   private final ObservedCluster observed;
   private final ConsoleHost host;
-  private final String label;
+  private final String name;
   private final Path schemas;
   private final Optional<ConnectAddress> connect;
   private final Optional<RegistrySource> registrySource;
@@ -49,7 +50,8 @@ final class ShownCluster implements AutoCloseable {
     String files = isOwn ? "console" : "console.of." + name;
     this.observed = observed;
     this.host = host;
-    this.label = isOwn ? "" : name + ": ";
+    this.name = name;
+    String label = isOwn ? "" : name + ": ";
     this.schemas = config.file(files + ".schemas");
     this.connect = Optional.ofNullable(config.connect().get(name));
     this.registrySource = Optional.ofNullable(config.registries().get(name));
@@ -87,6 +89,14 @@ final class ShownCluster implements AutoCloseable {
     samplers.add(new BlockingTask(threads, task, firstSeconds * 1000L, seconds * 1000L, sample));
   }
 
+  Clients clients() {
+    return clients;
+  }
+
+  private List<AuditEvent> events() {
+    return host.audit().stream().filter(it -> it.cluster().equals(name)).toList();
+  }
+
   Watch watch() {
     return watch;
   }
@@ -94,10 +104,17 @@ final class ShownCluster implements AutoCloseable {
   /** Made at the first visit. */
   synchronized Routes routes() {
     if (routes == null) {
-      AuditSink audit = (kind, user, from, what) -> host.note(kind, user, from, label + what);
+      AuditSink audit = (kind, user, from, what) -> host.note(kind, user, from, what, name);
       registry = registrySource.map(ShownRegistry::new);
       routes =
-          new Pages(host, audit, observed, clients, traffic, watch, new Schemas(schemas, registry))
+          new Pages(
+                  this::events,
+                  audit,
+                  observed,
+                  clients,
+                  traffic,
+                  watch,
+                  new Schemas(schemas, registry))
               .routes(connect, registry);
     }
     return routes;

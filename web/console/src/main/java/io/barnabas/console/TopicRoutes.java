@@ -121,8 +121,7 @@ final class TopicRoutes {
         "POST",
         "/api/topics/{topic}/settings",
         request ->
-            "set "
-                + String.join(", ", request.body(Settings.class).values().keySet())
+            AuditedRoutes.inWords(request.body(Settings.class).values())
                 + " of topic "
                 + request.name("topic"),
         request ->

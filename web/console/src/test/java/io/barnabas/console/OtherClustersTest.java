@@ -43,12 +43,12 @@ class OtherClustersTest {
             Map.of(),
             Map.of());
     ClusterAddress other = new AddedCluster("secret", "127.0.0.1:1", "").address();
-    try (OtherClusters others = new OtherClusters(new LoneHost(), config, List.of(other));
+    try (OtherClusters others = new OtherClusters(new LoneHost(folder), config, List.of(other));
         WebServer server = WebServer.open(config, Site.DIRECT);
         HttpClient http = HttpClient.newHttpClient()) {
       server.start(
           new Routes(),
-          () -> others.addTo(new Routes()),
+          () -> others.addTo(new Routes(), () -> false),
           new Entrance() {
             @Override
             public String nameOf(Visitor visitor) {

@@ -4,10 +4,12 @@ import io.barnabas.config.InvalidConfigException;
 import io.barnabas.environment.real.BlockingTask;
 import io.barnabas.network.GuardedLoop;
 import io.barnabas.network.tls.TlsContext;
+import io.barnabas.network.tls.TlsDetector;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -60,9 +62,25 @@ public final class HttpServer implements AutoCloseable {
    * A server's TLS settings. Changed key and certificate files are reloaded.
    *
    * @param asksForCertificates whether {@code ssl.client.auth} applies
+   * @param isOptional whether the port serves plain HTTP too
    */
-  public record Tls(TlsContext context, boolean asksForCertificates) {
-    SslHandler accept(ByteBufAllocator allocator) {
+  public record Tls(TlsContext context, boolean asksForCertificates, boolean isOptional) {
+    public Tls(TlsContext context, boolean asksForCertificates) {
+      this(context, asksForCertificates, false);
+    }
+
+    ChannelHandler handler(ByteBufAllocator allocator) {
+      return !isOptional
+          ? accept(allocator)
+          : new TlsDetector(
+              (detector, isTls) -> {
+                if (isTls) {
+                  detector.pipeline().addAfter(detector.name(), null, accept(allocator));
+                }
+              });
+    }
+
+    private SslHandler accept(ByteBufAllocator allocator) {
       SslHandler handler = context.accept(allocator);
       if (!asksForCertificates) {
         handler.engine().setNeedClientAuth(false);
@@ -146,7 +164,7 @@ public final class HttpServer implements AutoCloseable {
             new ChannelInitializer<SocketChannel>() {
               @Override
               protected void initChannel(SocketChannel channel) {
-                tls.ifPresent(it -> channel.pipeline().addLast(it.accept(allocator)));
+                tls.ifPresent(it -> channel.pipeline().addLast(it.handler(allocator)));
                 new Connection(channel, service).open();
               }
             })

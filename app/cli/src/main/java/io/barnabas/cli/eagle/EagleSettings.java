@@ -157,11 +157,8 @@ final class EagleSettings {
     return new ClusterAddress(
         alias,
         servers.isEmpty() ? "ZooKeeper " + zooKeeper : servers,
-        () ->
-            security.overriddenBy(
-                Map.of(
-                    "bootstrap.servers",
-                    servers.isEmpty() ? brokersAt.apply(zooKeeper) : servers)));
+        () -> servers.isEmpty() ? brokersAt.apply(zooKeeper) : servers,
+        security);
   }
 
   /** Behind its prefix Eagle has Kafka's names, but for the protocol and its lists of topics. */

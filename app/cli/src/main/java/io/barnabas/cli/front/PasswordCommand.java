@@ -63,6 +63,12 @@ final class PasswordCommand implements Callable<Integer> {
       writeFile(logDir);
     }
     console.out().println("From now on everybody logs in to the console as admin, with it.");
+    if (logDir != null) {
+      console
+          .out()
+          .println(
+              "If the cluster has a user admin, only that user's password counts; barnabas secure --rotate admin replaces it.");
+    }
     return 0;
   }
 

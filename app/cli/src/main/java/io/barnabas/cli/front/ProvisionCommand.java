@@ -15,8 +15,10 @@ import io.barnabas.client.admin.TopicAdmin;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.protocol.login.ScramMechanism;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -46,6 +48,14 @@ final class ProvisionCommand implements Callable<Integer> {
   @Option(names = "--replication-factor", description = "For new topics that do not say.")
   private int defaultReplicas = DEFAULT;
 
+  @Option(names = "--prune", description = "Delete the users that only an earlier file declared.")
+  private boolean prunes;
+
+  @Option(
+      names = "--keep",
+      description = "With --prune: a user that stays, and is no longer managed.")
+  private List<String> kept = new ArrayList<>();
+
   @Parameters(paramLabel = "FILE", description = "What the chart has rendered.")
   private Path file = Path.of("");
 
@@ -62,9 +72,18 @@ final class ProvisionCommand implements Callable<Integer> {
         String name = declared.text(topic, "name");
         isComplete &= attempt("topics." + name, () -> applyTopic(cluster, name, topic));
       }
+      DeclaredUsers managed = new DeclaredUsers(cluster);
+      Set<String> undeclared = managed.names();
       for (JsonNode user : declared.array("users")) {
         String name = declared.text(user, "name");
-        isComplete &= attempt("users." + name, () -> applyUser(cluster, name, user));
+        undeclared.remove(name);
+        isComplete &= attempt("users." + name, () -> applyUser(cluster, managed, name, user));
+      }
+      for (String name : prunes ? undeclared : Set.<String>of()) {
+        isComplete &=
+            kept.contains(name)
+                ? attempt("Keeping users." + name, () -> managed.forget(name))
+                : attempt("Removing users." + name, () -> delete(cluster, managed, name));
       }
     }
     return isComplete ? 0 : 1;
@@ -126,20 +145,26 @@ final class ProvisionCommand implements Callable<Integer> {
     }
   }
 
-  private static void applyUser(Cluster cluster, String name, JsonNode user) {
+  private static void delete(Cluster cluster, DeclaredUsers managed, String name) {
     ScramAdmin scram = new ScramAdmin(cluster);
-    DeclaredAcls acls = new DeclaredAcls(cluster, "User:" + name);
-    if (user.path("deleted").asBoolean()) {
-      List<String> credentials = scram.users().getOrDefault(name, List.of());
-      for (ScramMechanism mechanism : ScramMechanism.values()) {
-        if (credentials.stream().anyMatch(it -> it.startsWith(mechanism.saslName()))) {
-          scram.delete(name, mechanism);
-        }
+    List<String> credentials = scram.users().getOrDefault(name, List.of());
+    for (ScramMechanism mechanism : ScramMechanism.values()) {
+      if (credentials.stream().anyMatch(it -> it.startsWith(mechanism.saslName()))) {
+        scram.delete(name, mechanism);
       }
-      acls.replaceWith(List.of());
+    }
+    new DeclaredAcls(cluster, "User:" + name).replaceWith(List.of());
+    managed.forget(name);
+  }
+
+  private static void applyUser(
+      Cluster cluster, DeclaredUsers managed, String name, JsonNode user) {
+    if (user.path("deleted").asBoolean()) {
+      delete(cluster, managed, name);
       return;
     }
-    acls.replaceWith(user.path("acls"));
+    managed.add(name);
+    new DeclaredAcls(cluster, "User:" + name).replaceWith(user.path("acls"));
     // A Secret that was made from a file usually ends with a line break.
     String password =
         System.getenv()
@@ -148,6 +173,7 @@ final class ProvisionCommand implements Callable<Integer> {
     if (password.isEmpty()) {
       throw new ClientException("the password is empty");
     }
-    scram.put(name, ScramMechanism.SCRAM_SHA_512, password, ScramMechanism.MIN_ITERATIONS);
+    new ScramAdmin(cluster)
+        .put(name, ScramMechanism.SCRAM_SHA_512, password, ScramMechanism.MIN_ITERATIONS);
   }
 }

@@ -72,12 +72,15 @@ public final class ContainerSecurity {
   void enable(Map<String, String> settings, List<String> hosts, @Nullable String user)
       throws IOException, GeneralSecurityException {
     BrokerConfig config = parse(settings);
-    securedSettings(config).refuseExistingTls();
+    securedSettings(config).requireProtectedMetadata();
+    securedSettings(config).requireApplicable();
     Ownership owners =
         Ownership.inContainer(Files.createDirectories(folder), logDirs(config), user);
     SecurityFolder files = new SecurityFolder(folder, folder, owners);
     List<String> names = hosts.isEmpty() && Files.exists(mark) ? namedHosts() : hosts;
+    var _ = files.renewAuthority();
     var _ = files.issue(names); // creates the CA, and tries the names
+    files.ensureNodePassword();
     owners.give(files.authorityKey(), owners.service(), "rw-------");
     files.writeClientFiles(
         files.password().orElseGet(SecurityFolder::newPassword), Path.of("security/ca.pem"));
@@ -97,9 +100,8 @@ public final class ContainerSecurity {
     try {
       BrokerConfig config = parse(settings);
       SecuredSettings secured = securedSettings(config);
-      secured.refuseExistingTls();
-      SecurityFolder files =
-          new SecurityFolder(folder, folder, Ownership.of(mark, List.of(), null));
+      secured.requireApplicable();
+      SecurityFolder files = files();
       String password =
           files
               .password()
@@ -109,6 +111,10 @@ public final class ContainerSecurity {
       Map<String, String> all = new TreeMap<>(settings);
       all.keySet().removeIf(ServerSettings.OBSOLETE.asMatchPredicate());
       all.putAll(secured.all(password));
+      // A volume of 0.7.0 gets that file at the next barnabas secure.
+      if (Files.exists(files.nodePasswords())) {
+        SecuredSettings.addNodeLogin(all, config, files.nodePasswords());
+      }
       all.put("ssl.keystore.key", node.keyPem());
       all.put("ssl.keystore.certificate.chain", node.certificatePem());
       all.put("ssl.truststore.location", files.authority().toString());
@@ -175,7 +181,15 @@ public final class ContainerSecurity {
   private static SecuredSettings securedSettings(BrokerConfig config) {
     List<Listener> advertised = config.listeners().advertised();
     String host = config.listeners().bound().size() == 1 ? advertised.getFirst().host() : "";
-    return new SecuredSettings(config, Listener.isWildcard(host) ? "" : host);
+    return new SecuredSettings(config, Listener.isWildcard(host) ? "" : host, false);
+  }
+
+  /** The files on the volume, for a later change. */
+  SecurityFolder files() throws IOException {
+    if (Files.notExists(mark)) {
+      throw new ClientException("the volume at %s is not secured yet".formatted(folder));
+    }
+    return new SecurityFolder(folder, folder, Ownership.of(mark, List.of(), null));
   }
 
   private List<String> namedHosts() throws IOException {

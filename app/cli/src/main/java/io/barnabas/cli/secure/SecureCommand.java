@@ -1,10 +1,14 @@
 package io.barnabas.cli.secure;
 
 import io.barnabas.cli.Console;
+import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.InvalidConfigException;
 import io.barnabas.config.Listener;
+import io.barnabas.config.OpenListeners;
+import io.barnabas.config.SecurityFiles;
+import io.barnabas.config.ZooKeeperSettings;
 import io.barnabas.environment.text.ShellWord;
 import io.barnabas.environment.text.UserTextException;
 import java.io.IOException;
@@ -13,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +39,8 @@ import picocli.CommandLine.Parameters;
           + " and files with which clients connect; then writes the settings. The broker is to be"
           + " restarted after it.",
       "",
-      "For a cluster, copy the folder security from the first node to the others, and run it there too.",
+      "For a cluster, copy the folder security from the first node to the others, and run it there too."
+          + " With --keep-open, they can restart one by one while clients run.",
       "",
       "A second time it renews the certificate, which a running broker notices by itself.",
       "",
@@ -67,6 +73,40 @@ public final class SecureCommand implements Callable<Integer> {
           "The user that runs the broker, and must read its key and settings. Left out, the owner of its data, or else of its settings.")
   private @Nullable String user;
 
+  @Option(
+      names = "--keep-open",
+      description =
+          "Also serve clients without a login, on the same ports, until --finish. barnabas doctor names them.")
+  private boolean keepsOpen;
+
+  @Option(
+      names = "--rotate",
+      paramLabel = "WHOSE",
+      description = "Give nodes or admin a new password, while the cluster runs.")
+  private @Nullable Account rotated;
+
+  @Option(
+      names = "--finish",
+      description =
+          "End what --keep-open or --rotate nodes has begun, if nothing needs it any more.")
+  private boolean finishes;
+
+  @Option(names = "--force", description = "With --finish: do not ask the cluster first.")
+  private boolean isForced;
+
+  @Option(
+      names = "--bootstrap-server",
+      paramLabel = "HOST:PORT",
+      description =
+          "With --finish or --rotate: a broker's inter-broker listener. Left out, this node's.")
+  private @Nullable String servers;
+
+  /** Named as they are typed. */
+  enum Account {
+    nodes,
+    admin
+  }
+
   public SecureCommand(Console console) {
     this(console, Optional.empty());
   }
@@ -87,10 +127,15 @@ public final class SecureCommand implements Callable<Integer> {
       boolean isNewInImage =
           image.isPresent()
               && !(Files.exists(file) && ServerSettings.read(file, home()).isSecured());
-      if (isNewInImage && config == null) {
+      checkOptions(isNewInImage);
+      if (isNewInImage && config == null && (finishes || rotated != null)) {
+        changeContainer(image.get());
+      } else if (isNewInImage && config == null) {
         secureContainer(image.get());
       } else if (!Files.isWritable(file)) {
         throw new ClientException("can't write to the settings " + file);
+      } else if (finishes || rotated != null) {
+        change(file.toAbsolutePath().normalize());
       } else if (isNewInImage) {
         secureMountedFile(file.toAbsolutePath().normalize(), image.get());
       } else {
@@ -102,6 +147,76 @@ public final class SecureCommand implements Callable<Integer> {
     } catch (IOException | GeneralSecurityException e) {
       throw new ClientException("can't secure the broker: " + e, e);
     }
+  }
+
+  private void checkOptions(boolean isNewInImage) {
+    boolean isLater = finishes || rotated != null;
+    if ((finishes && rotated != null) || (isLater && (keepsOpen || !hosts.isEmpty()))) {
+      throw new UsageException(
+          "--finish and --rotate go alone: without each other, hosts or --keep-open");
+    }
+    if ((isForced && !finishes) || (servers != null && !isLater)) {
+      throw new UsageException(
+          "--force needs --finish, and --bootstrap-server needs --finish or --rotate");
+    }
+    if (keepsOpen && isNewInImage && config == null) {
+      throw new UsageException(
+          "--keep-open needs a settings file. Containers on a security volume need a full stop");
+    }
+  }
+
+  private void changeContainer(ContainerSecurity.Image container) throws IOException {
+    var volume = new ContainerSecurity(container.requireSecurityVolume());
+    BrokerConfig started = ContainerSecurity.parse(volume.applyTo(container.settings()));
+    change(volume.files(), started, Path.of("security/ca.pem"), false);
+  }
+
+  private void change(Path file) throws IOException {
+    ServerSettings settings = ServerSettings.read(file, home());
+    if (!settings.isSecured()) {
+      throw new ClientException(file + " is not secured yet. Run barnabas secure first");
+    }
+    SecurityFolder folder = folderBeside(file, settings.config());
+    boolean isOpen = isKeptOpen(settings);
+    change(folder, settings.config(), folder.nameOf(folder.authority()), isOpen);
+    if (finishes && isOpen) {
+      settings.add(SecuredSettings.closing(settings.config()), folder.owners());
+      ContainerSecurity.markExistingData(settings.config());
+      console
+          .out()
+          .println(
+              "From its next start on, this node wants a login from everybody. Do the same for each node, and restart them one by one.");
+    }
+  }
+
+  private void change(
+      SecurityFolder folder, BrokerConfig started, Path authorityName, boolean isOpen)
+      throws IOException {
+    var changes = new LiveChanges(folder, started, Optional.ofNullable(servers), console.out());
+    if (rotated == Account.nodes) {
+      changes.rotateNodes();
+    } else if (rotated == Account.admin) {
+      changes.rotateAdmin(authorityName);
+    } else if (!isOpen && !changes.isRotating()) {
+      console.out().println("There is nothing to finish.");
+    } else {
+      if (!isForced) {
+        changes.requireFinishable();
+      }
+      if (changes.isRotating()) {
+        changes.dropOldNodePassword();
+      }
+    }
+  }
+
+  private static boolean isKeptOpen(ServerSettings settings) {
+    return OpenListeners.isKeptOpen(settings.config(), Listener.SecurityProtocol.SASL_SSL);
+  }
+
+  private SecurityFolder folderBeside(Path file, BrokerConfig started) throws IOException {
+    Ownership owners =
+        Ownership.of(file, started.storage().logDirs().stream().map(Path::of).toList(), user);
+    return new SecurityFolder(file.resolveSibling("security"), home(), owners);
   }
 
   private static Path home() {
@@ -141,25 +256,32 @@ public final class SecureCommand implements Callable<Integer> {
   private void secure(Path file, BrokerConfig started)
       throws IOException, GeneralSecurityException {
     ServerSettings settings = ServerSettings.read(file, home());
-    Ownership owners =
-        Ownership.of(file, started.storage().logDirs().stream().map(Path::of).toList(), user);
-    SecurityFolder folder = new SecurityFolder(file.resolveSibling("security"), home(), owners);
-    SecuredSettings secured = new SecuredSettings(settings.config(), firstHost(settings));
+    SecurityFolder folder = folderBeside(file, started);
+    Ownership owners = folder.owners();
+    SecuredSettings secured =
+        new SecuredSettings(settings.config(), firstHost(settings), keepsOpen);
     if (!settings.isSecured()) {
-      secured.refuseExistingTls();
+      secured.requireProtectedMetadata();
+      secured.requireApplicable();
+    } else if (keepsOpen && !isKeptOpen(settings)) {
+      throw new ClientException(file + " is secured already, and --keep-open would open it again");
+    }
+    if (folder.renewAuthority()) {
+      console
+          .out()
+          .println(
+              "The CA's certificate was about to expire, and is new. Give "
+                  + folder.authority()
+                  + " to all clients and nodes.");
     }
     List<String> named = hosts.isEmpty() && settings.isSecured() ? folder.certifiedHosts() : hosts;
     folder.certify(
         Stream.of(named, List.of(secured.host()), ServerSettings.hostsOf(settings.config()))
             .flatMap(List::stream)
             .toList());
+    folder.ensureNodePassword();
     if (settings.isSecured()) {
-      settings.makeReadable(owners);
-      folder.repointNativeClient();
-      console
-          .out()
-          .println(
-              "The certificate in " + folder.broker() + " is new. Passwords stay as they are.");
+      renew(settings, folder);
       return;
     }
     String password = folder.password().orElseGet(SecurityFolder::newPassword);
@@ -167,10 +289,19 @@ public final class SecureCommand implements Callable<Integer> {
     Map<String, String> added = secured.all(password);
     added.put("ssl.keystore.location", folder.nameOf(folder.broker()).toString());
     added.put("ssl.truststore.location", folder.nameOf(folder.authority()).toString());
+    SecuredSettings.addNodeLogin(added, settings.config(), folder.nameOf(folder.nodePasswords()));
     settings.add(added, owners);
-    ContainerSecurity.markExistingData(started);
+    if (!keepsOpen) {
+      ContainerSecurity.markExistingData(started);
+    }
     tell(folder, secured.address());
-    if (secured.isSingle()) {
+    if (keepsOpen) {
+      console
+          .out()
+          .println(
+              "\nClients without a login keep all their rights. When barnabas doctor names none any more, run: barnabas secure --finish");
+    }
+    if (secured.isWidened()) {
       console
           .out()
           .printf(
@@ -182,6 +313,33 @@ public final class SecureCommand implements Callable<Integer> {
         .printf(
             "%nThe broker's key and settings belong to the user %s. If another runs it, repeat this with --user NAME.%n",
             owners.service().getName());
+  }
+
+  private void renew(ServerSettings settings, SecurityFolder folder) throws IOException {
+    settings.makeReadable(folder.owners());
+    folder.repointNativeClient();
+    console
+        .out()
+        .println("The certificate in " + folder.broker() + " is new. Passwords stay as they are.");
+    BrokerConfig present = settings.config();
+    Optional<String> exposure = present.cluster().zooKeeper().flatMap(ZooKeeperSettings::exposure);
+    if (exposure.isPresent()) {
+      throw new ClientException("the cluster is not secure, because " + exposure.get());
+    }
+    if (!present.sets(SecurityFiles.NODE_PASSWORDS) && usesScram(present)) {
+      Map<String, String> added = new LinkedHashMap<>();
+      SecuredSettings.addNodeLogin(added, present, folder.nameOf(folder.nodePasswords()));
+      settings.add(added, folder.owners());
+      console
+          .out()
+          .println(
+              "From its next start on, this node has a login of its own. Do the same for each node before you change the password of admin.");
+    }
+  }
+
+  private static boolean usesScram(BrokerConfig present) {
+    return SecurityFolder.MECHANISM.equals(
+        present.textOf(present.interBrokerListener(), "sasl.mechanism.inter.broker.protocol"));
   }
 
   private String firstHost(ServerSettings settings) throws IOException {
@@ -204,7 +362,7 @@ public final class SecureCommand implements Callable<Integer> {
         .out()
         .println(
             """
-            From its next start on, the broker encrypts all, and wants a password from everybody.
+            From its next start on, the broker %6$s.
 
             Clients need one of these files, which have the password of the user admin in them:
               %1$s   Java clients and Kafka's tools
@@ -224,6 +382,9 @@ public final class SecureCommand implements Callable<Integer> {
                     ShellWord.of(folder.nameOf(folder.nativeClient())),
                     ShellWord.of(server),
                     ShellWord.of(folder.nameOf(folder.authority())),
-                    enter));
+                    enter,
+                    keepsOpen
+                        ? "also serves TLS and passwords"
+                        : "encrypts all, and wants a password from everybody"));
   }
 }

@@ -4,11 +4,18 @@ import io.barnabas.client.ClientException;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.Listener;
 import io.barnabas.config.Listener.SecurityProtocol;
+import io.barnabas.config.OpenListeners;
+import io.barnabas.config.SecurityFiles;
+import io.barnabas.config.ZooKeeperSettings;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,23 +26,38 @@ import org.jspecify.annotations.Nullable;
  * bound to all interfaces; multiple listeners keep their names and addresses.
  *
  * @param host the host to advertise if the settings name no suitable one
+ * @param keepsOpen whether clients and nodes without a login are still served. Then every listener
+ *     stays as it is, because the other nodes know it by its name
  */
-record SecuredSettings(BrokerConfig config, String host) {
+record SecuredSettings(BrokerConfig config, String host, boolean keepsOpen) {
   private static final SecurityProtocol SECURED = SecurityProtocol.SASL_SSL;
+  private static final String SUPER_USERS = "super.users";
+  private static final String ANONYMOUS = "User:ANONYMOUS";
 
-  /**
-   * Throws if a listener already uses TLS: replacing its certificate would break the clients that
-   * trust it.
-   */
-  void refuseExistingTls() {
+  /** Throws where these settings would leave a door open. */
+  void requireProtectedMetadata() {
+    Optional<String> exposure = config.cluster().zooKeeper().flatMap(ZooKeeperSettings::exposure);
+    if (exposure.isPresent()) {
+      throw new ClientException("nothing was changed, because " + exposure.get());
+    }
+  }
+
+  /** Throws where these settings would break the present clients, or let in new ones. */
+  void requireApplicable() {
     for (String name :
         Stream.concat(config.listeners().bound().stream().map(Listener::name), controllerNames())
             .toList()) {
-      if (config.listeners().protocolOf(name).isEncrypted()) {
+      SecurityProtocol protocol = config.listeners().protocolOf(name);
+      if (protocol.isEncrypted()) {
         throw new ClientException(
             "the listener "
                 + name
                 + " has TLS already, and its certificate would be replaced. Nothing was changed; docs/reference/security.md shows the settings to add");
+      }
+      if (keepsOpen && protocol.hasLogin()) {
+        throw new ClientException(
+            "the listener %s asks for a login already, and --keep-open would serve it without one. Stop all nodes, and leave that option out"
+                .formatted(name));
       }
     }
   }
@@ -51,7 +73,7 @@ record SecuredSettings(BrokerConfig config, String host) {
         .replaceFirst(".*://", "");
   }
 
-  /** Returns all settings but the node's certificate and the CA's location. */
+  /** Returns all settings but those that name the files of the security folder. */
   SequencedMap<String, String> all(String password) {
     SequencedMap<String, String> settings = new LinkedHashMap<>();
     settings.put(
@@ -81,12 +103,37 @@ record SecuredSettings(BrokerConfig config, String host) {
     names.forEach(name -> addLogin(settings, name, password));
     settings.put(
         "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
-    settings.put(
-        "super.users",
-        with(config.layers().statics().get("super.users"), ";", "User:" + SecurityFolder.USER));
+    String superUsers = with(superUsers(config), ";", "User:" + SecurityFolder.USER);
+    // An authorizer that was there before has decided about clients without a login, and still
+    // does.
+    boolean opensAll = keepsOpen && config.authorizer().isEmpty();
+    settings.put(SUPER_USERS, opensAll ? with(superUsers, ";", ANONYMOUS) : superUsers);
+    if (keepsOpen) {
+      settings.put(OpenListeners.KEEP_OPEN, "true");
+    }
     settings.put("ssl.keystore.type", "PEM");
     settings.put("ssl.truststore.type", "PEM");
     return settings;
+  }
+
+  private static @Nullable String superUsers(BrokerConfig config) {
+    return config.layers().statics().get(SUPER_USERS);
+  }
+
+  /** Gives the nodes their own login, in settings that may already have the others. */
+  static void addNodeLogin(Map<String, String> settings, BrokerConfig config, Path passwords) {
+    String superUsers = settings.getOrDefault(SUPER_USERS, superUsers(config));
+    settings.put(SUPER_USERS, with(superUsers, ";", "User:" + SecurityFiles.NODE_USER));
+    settings.put(SecurityFiles.NODE_PASSWORDS, passwords.toString());
+  }
+
+  /** Returns the settings that end {@link #keepsOpen}. */
+  static Map<String, String> closing(BrokerConfig config) {
+    String kept =
+        Stream.of(Objects.toString(superUsers(config), "").split(";", -1))
+            .filter(it -> !it.strip().equals(ANONYMOUS))
+            .collect(Collectors.joining(";"));
+    return new TreeMap<>(Map.of(OpenListeners.KEEP_OPEN, "false", SUPER_USERS, kept));
   }
 
   /**
@@ -126,21 +173,28 @@ record SecuredSettings(BrokerConfig config, String host) {
         .orElse(names.isEmpty() ? SECURED.name() : names.getFirst());
   }
 
-  boolean isSingle() {
-    return config.listeners().bound().size() == 1;
+  /** Whether the only listener moves to all interfaces. */
+  boolean isWidened() {
+    return config.listeners().bound().size() == 1 && !keepsOpen;
   }
 
   private Stream<Listener> bound() {
-    return config.listeners().bound().stream().map(it -> at(it, isSingle() ? "" : it.host()));
+    return config.listeners().bound().stream().map(it -> at(it, isWidened() ? "" : it.host()));
   }
 
   private Stream<Listener> advertised() {
     return config.listeners().advertised().stream()
-        .map(it -> at(it, isSingle() || Listener.isWildcard(it.host()) ? host : it.host()));
+        .map(
+            it ->
+                at(
+                    it,
+                    isWidened() || (Listener.isWildcard(it.host()) && !keepsOpen)
+                        ? host
+                        : it.host()));
   }
 
   private Listener at(Listener old, String newHost) {
-    boolean isRenamed = isSingle() && old.name().equals("PLAINTEXT") && !old.protocol().hasLogin();
+    boolean isRenamed = isWidened() && old.name().equals("PLAINTEXT") && !old.protocol().hasLogin();
     return new Listener(isRenamed ? SECURED.name() : old.name(), SECURED, newHost, old.port());
   }
 

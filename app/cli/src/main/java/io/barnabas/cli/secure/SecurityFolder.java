@@ -1,6 +1,7 @@
 package io.barnabas.cli.secure;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.config.SecurityFiles;
 import io.barnabas.environment.text.UserProperties;
 import io.barnabas.environment.text.UserText;
 import io.barnabas.network.tls.issue.Authority;
@@ -25,6 +26,8 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The folder beside the settings that has keys, certificates and files for clients.
@@ -57,6 +60,34 @@ record SecurityFolder(Path path, Path home, Ownership owners) {
   /** The broker's key and certificate. */
   Path broker() {
     return path.resolve("broker.pem");
+  }
+
+  /** The passwords of the nodes' own user. */
+  Path nodePasswords() {
+    return path.resolve("node-passwords");
+  }
+
+  /**
+   * Derives the first password from the CA's key, unless there is one. So nodes that share a CA
+   * agree on it, even if this runs on each of them.
+   */
+  void ensureNodePassword() throws IOException, GeneralSecurityException {
+    if (Files.exists(nodePasswords())) {
+      owners.give(nodePasswords(), owners.service(), owners.keyPermissions());
+      return;
+    }
+    Mac mac = Mac.getInstance("HmacSHA256");
+    mac.init(new SecretKeySpec(loadAuthority().identity().key().getEncoded(), mac.getAlgorithm()));
+    byte[] derived = mac.doFinal(SecurityFiles.NODE_USER.getBytes(StandardCharsets.UTF_8));
+    writeNodePasswords(List.of(Base64.getUrlEncoder().withoutPadding().encodeToString(derived)));
+  }
+
+  void writeNodePasswords(List<String> passwords) throws IOException {
+    owners.write(
+        nodePasswords(),
+        (String.join("\n", passwords) + "\n").getBytes(StandardCharsets.UTF_8),
+        owners.service(),
+        owners.keyPermissions());
   }
 
   Path javaClient() {
@@ -122,9 +153,39 @@ record SecurityFolder(Path path, Path home, Ownership owners) {
   Identity issueFromExisting(List<String> hosts) throws IOException, GeneralSecurityException {
     SequencedSet<String> names = new LinkedHashSet<>(hosts);
     names.addAll(List.of("localhost", "127.0.0.1", "::1"));
-    String pem = pem(authorityKey()) + "\n" + pem(authority());
-    return new Authority(Identity.parse(pem))
+    return loadAuthority()
         .issue("CN=" + names.getFirst(), new ArrayList<>(names), validFrom(), VALIDITY);
+  }
+
+  private Authority loadAuthority() throws IOException, GeneralSecurityException {
+    return new Authority(Identity.parse(pem(authorityKey()) + "\n" + pem(authority())));
+  }
+
+  /**
+   * Renews the CA's certificate in its last year, and returns whether it has. The key stays, so
+   * clients with the old certificate connect until that expires.
+   */
+  boolean renewAuthority() throws IOException, GeneralSecurityException {
+    if (!Files.exists(authorityKey())) {
+      return false;
+    }
+    Authority present = loadAuthority();
+    Instant expiry = present.identity().certificate().getNotAfter().toInstant();
+    if (expiry.isAfter(Instant.now().plus(VALIDITY.dividedBy(10)))) {
+      return false;
+    }
+    String old = escaped(pem(authority()));
+    write(
+        authority(), present.renewed(validFrom(), VALIDITY).identity().certificatePem(), EVERYBODY);
+    if (Files.exists(javaClient())) {
+      String text = UserProperties.textOf(javaClient());
+      write(javaClient(), text.replace(old, escaped(pem(authority()))), OWNER_ONLY);
+    }
+    return true;
+  }
+
+  private static String escaped(String pem) {
+    return pem.strip().replace("\n", "\\n");
   }
 
   private static String pem(Path file) throws IOException {
@@ -164,7 +225,7 @@ record SecurityFolder(Path path, Path home, Ownership owners) {
 
   /** The first is all that a client needs; librdkafka can't have a certificate in its settings. */
   void writeClientFiles(String password, Path authorityName) throws IOException {
-    String certificate = pem(authority()).strip().replace("\n", "\\n");
+    String certificate = escaped(pem(authority()));
     write(
         javaClient(),
         """
@@ -190,8 +251,12 @@ record SecurityFolder(Path path, Path home, Ownership owners) {
   }
 
   static String loginModule(String password) {
+    return loginModule(USER, password);
+  }
+
+  static String loginModule(String user, String password) {
     return "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%s\" password=\"%s\";"
-        .formatted(USER, password);
+        .formatted(user, password);
   }
 
   private void write(Path file, String text, String permissions) throws IOException {

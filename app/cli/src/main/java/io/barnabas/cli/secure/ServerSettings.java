@@ -76,6 +76,7 @@ record ServerSettings(Path file, Charset charset, String mark, String text, Brok
    * written.
    */
   void add(Map<String, String> settings, Ownership owners) throws IOException {
+    boolean isFirst = !isSecured();
     String kept =
         ENTRY
             .matcher(text.replace("\u001A", ""))
@@ -84,7 +85,8 @@ record ServerSettings(Path file, Charset charset, String mark, String text, Brok
                   String name = entry.group(1);
                   boolean isReplaced =
                       name != null
-                          && (settings.containsKey(name) || OBSOLETE.matcher(name).matches());
+                          && (settings.containsKey(name)
+                              || (isFirst && OBSOLETE.matcher(name).matches()));
                   return Matcher.quoteReplacement(
                       isReplaced
                           ? "#" + entry.group().replaceAll("\r\n|\r|\n", "$0#")
@@ -94,7 +96,9 @@ record ServerSettings(Path file, Charset charset, String mark, String text, Brok
         new StringBuilder(
             "\n\n"
                 + TITLE
-                + ". The passwords are in config/security; without these lines everybody is let in.\n");
+                + (isFirst
+                    ? ". The passwords are in config/security; without these lines everybody is let in.\n"
+                    : ", at a later run.\n"));
     settings.forEach((name, value) -> added.append(PropertyLine.of(name, value)));
     byte[] whole =
         (mark

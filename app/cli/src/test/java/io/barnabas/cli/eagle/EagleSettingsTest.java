@@ -61,7 +61,7 @@ class EagleSettingsTest {
       """
                 .replace("efak", prefix));
     assertThat(settings.clusters(zooKeeper -> "found at " + zooKeeper))
-        .extracting(one -> one.settings().get().values())
+        .extracting(one -> one.settings().values())
         .containsExactly(
             Map.of("bootstrap.servers", "found at zk:2181/kafka"),
             Map.of(

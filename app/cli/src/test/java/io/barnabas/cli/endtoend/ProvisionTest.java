@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.ToolRun;
 import io.barnabas.cli.acls.AclsCommand;
+import io.barnabas.cli.configs.ConfigsCommand;
 import io.barnabas.cli.front.BarnabasCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,15 +43,44 @@ class ProvisionTest {
     }
   }
 
+  @Test
+  void aRollbackRemovesTheUsersThatOnlyALaterRevisionDeclared() throws IOException {
+    Map<String, String> settings =
+        Map.of(
+            "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+            "super.users", "User:ANONYMOUS");
+    try (TestBroker broker = TestBroker.start(folder.resolve("data"), settings)) {
+      broker.run(
+          ConfigsCommand::new, "--alter --user manual --add-config SCRAM-SHA-512=[password=x]");
+      provision(broker, "added", KEPT);
+      provision(broker, "kept", KEPT);
+
+      provision(broker, "ann", KEPT, "--prune", "--keep=kept");
+      provision(broker, "ann", KEPT, "--prune");
+
+      assertThat(broker.run(ConfigsCommand::new, "--describe --entity-type users").out())
+          .contains("'ann'", "'kept'", "'manual'")
+          .doesNotContain("added");
+      assertThat(broker.run(AclsCommand::new, "--list").out())
+          .contains("User:kept")
+          .doesNotContain("added");
+    }
+  }
+
   /** Uses PATH as the password variable, since any non-empty variable works. */
-  private void provision(TestBroker broker, String user, String acls) throws IOException {
+  private void provision(TestBroker broker, String user, String acls, String... options)
+      throws IOException {
     String json =
         "{'topics': [], 'users': [{'name': '%s', 'passwordVariable': 'PATH', 'acls': [%s]}]}"
             .formatted(user, acls);
     Path file = Files.write(folder.resolve("declared.json"), List.of(json.replace('\'', '"')));
     ToolRun run =
         ToolRun.of(
-            BarnabasCommand::create, "provision", "--bootstrap-server", broker.server(), "" + file);
+            BarnabasCommand::create,
+            Stream.concat(
+                    Stream.of("provision", "--bootstrap-server", broker.server(), "" + file),
+                    Stream.of(options))
+                .toArray(String[]::new));
     assertThat(run.exitCode()).as("%s", run).isZero();
   }
 

@@ -9,6 +9,7 @@ import io.barnabas.config.acl.UserGroups;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.observability.audit.AuditLog;
 import io.barnabas.observability.status.AuditEvent;
 import io.barnabas.plugin.Asker;
 import io.barnabas.plugin.ExternalAuthorizer;
@@ -142,6 +143,12 @@ public final class AccessControl {
   void audit(AuditEvent.Kind kind, Requester who, String what) {
     if (audit != null) {
       audit.add(kind, who, what);
+    }
+  }
+
+  void auditRoutine(Requester who, String what) {
+    if (audit != null) {
+      audit.addRoutine(who, what);
     }
   }
 

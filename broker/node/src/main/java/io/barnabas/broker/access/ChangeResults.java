@@ -16,6 +16,7 @@ import io.barnabas.protocol.message.AlterConfigsRequest;
 import io.barnabas.protocol.message.AlterConfigsResponse;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsResponse;
 import io.barnabas.protocol.message.AlterReplicaLogDirsResponse;
+import io.barnabas.protocol.message.AlterShareGroupOffsetsResponse;
 import io.barnabas.protocol.message.AlterUserScramCredentialsResponse;
 import io.barnabas.protocol.message.CreateAclsResponse;
 import io.barnabas.protocol.message.CreateDelegationTokenResponse;
@@ -31,6 +32,7 @@ import io.barnabas.protocol.message.DeleteTopicsResponse;
 import io.barnabas.protocol.message.ElectLeadersResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
+import io.barnabas.protocol.message.OffsetCommitResponse;
 import io.barnabas.protocol.message.OffsetDeleteResponse;
 import io.barnabas.protocol.message.RemoveRaftVoterResponse;
 import io.barnabas.protocol.message.UnregisterBrokerResponse;
@@ -127,6 +129,14 @@ final class ChangeResults {
           orElse(
               it.errorCode(),
               it.topics().stream().flatMap(t -> t.partitions().stream()).map(p -> p.errorCode()));
+      case OffsetCommitResponse it ->
+          it.topics().stream().flatMap(t -> t.partitions().stream()).map(p -> p.errorCode());
+      case AlterShareGroupOffsetsResponse it ->
+          orElse(
+              it.errorCode(),
+              it.responses().stream()
+                  .flatMap(t -> t.partitions().stream())
+                  .map(p -> p.errorCode()));
       case DeleteShareGroupOffsetsResponse it ->
           orElse(it.errorCode(), it.responses().stream().map(t -> t.errorCode()));
       case UpdateFeaturesResponse it ->
@@ -148,17 +158,20 @@ final class ChangeResults {
   }
 
   private void addConfig(byte type, String name, short code) {
-    switch (ConfigResource.Type.forId(type)) {
-      case TOPIC -> add(TOPIC, name, code);
-      case GROUP -> add(GROUP, name, code);
-      case BROKER, BROKER_LOGGER, CLIENT_METRICS -> add(CLUSTER, CLUSTER_NAME, code);
-      case null -> {
-        if (type == MirrorWire.RESOURCE_TYPE) {
-          add(CLUSTER, CLUSTER_NAME, code);
-          add(mirrorLink(name), code);
-        }
-      }
+    add(configResource(type, name), code);
+    if (type == MirrorWire.RESOURCE_TYPE) {
+      add(mirrorLink(name), code);
     }
+  }
+
+  /** The resource whose ACLs protect the configs. */
+  static String configResource(byte type, String name) {
+    return switch (ConfigResource.Type.forId(type)) {
+      case TOPIC -> resource(TOPIC, name);
+      case GROUP -> resource(GROUP, name);
+      case BROKER, BROKER_LOGGER, CLIENT_METRICS -> resource(CLUSTER, CLUSTER_NAME);
+      case null -> resource(CLUSTER, CLUSTER_NAME);
+    };
   }
 
   /** The result for a topic id may lack the topic's name. */

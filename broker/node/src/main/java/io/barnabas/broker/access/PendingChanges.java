@@ -2,16 +2,16 @@ package io.barnabas.broker.access;
 
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.message.CreateTopicsResponse.CreatableTopicResult;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Authorized changes, which reach the audit log when their outcome is known. */
 public final class PendingChanges {
-  static final PendingChanges NONE = new PendingChanges(List.of(), _ -> {});
+  static final PendingChanges NONE = new PendingChanges(List.of(), (_, _) -> {});
 
   /** After one of these errors, the change may have been applied. */
   private static final Set<Short> INCONCLUSIVE =
@@ -30,10 +30,15 @@ public final class PendingChanges {
    */
   record Change(String resource, String text) {}
 
-  private final List<Change> changes;
-  private final Consumer<String> audit;
+  /** Takes a line of the audit log. */
+  interface Audit {
+    void add(String what, boolean isRoutine);
+  }
 
-  PendingChanges(List<Change> changes, Consumer<String> audit) {
+  private final List<Change> changes;
+  private final Audit audit;
+
+  PendingChanges(List<Change> changes, Audit audit) {
     this.changes = changes;
     this.audit = audit;
   }
@@ -41,7 +46,7 @@ public final class PendingChanges {
   /** Audits the changes that did not fail, unless the request only validated them. */
   public void onResponse(Message request, Message response) {
     if (!changes.isEmpty() && !ChangeResults.isDryRun(request)) {
-      settle(ChangeResults.of(response));
+      settle(request, response);
     }
   }
 
@@ -51,24 +56,30 @@ public final class PendingChanges {
    * @param results null if the controller did not respond
    */
   public void onAutoCreation(@Nullable List<CreatableTopicResult> results) {
-    if (results == null) {
-      onNoResponse();
-    } else {
-      settle(ChangeResults.of(new CreateTopicsResponse().topics(results)));
+    settle(
+        new CreateTopicsRequest(),
+        results == null ? null : new CreateTopicsResponse().topics(results));
+  }
+
+  public void onNoResponse(Message request) {
+    if (!changes.isEmpty() && !ChangeResults.isDryRun(request)) {
+      settle(request, null);
     }
   }
 
-  public void onNoResponse() {
-    changes.forEach(it -> audit.accept(it.text() + UNCONFIRMED));
-  }
-
-  private void settle(ChangeResults results) {
+  private void settle(Message request, @Nullable Message response) {
+    ChangeResults results = response == null ? null : ChangeResults.of(response);
     for (Change change : changes) {
-      Set<Short> codes = results.codesOf(change.resource());
-      if (codes.contains(ErrorCode.NONE.code())) {
-        audit.accept(change.text() + (codes.size() == 1 ? "" : ", in part"));
-      } else if (codes.stream().anyMatch(INCONCLUSIVE::contains)) {
-        audit.accept(change.text() + UNCONFIRMED);
+      Set<Short> ofAll = results == null ? INCONCLUSIVE : results.codesOf(change.resource());
+      for (ChangeDetails.Detail detail : ChangeDetails.of(request, response, change.resource())) {
+        String text =
+            detail.text().isEmpty() ? change.text() : change.text() + ": " + detail.text();
+        Set<Short> codes = detail.code().map(Set::of).orElse(ofAll);
+        if (codes.contains(ErrorCode.NONE.code())) {
+          audit.add(text + (codes.size() == 1 ? "" : ", in part"), detail.isRoutine());
+        } else if (codes.stream().anyMatch(INCONCLUSIVE::contains)) {
+          audit.add(text + UNCONFIRMED, detail.isRoutine());
+        }
       }
     }
   }

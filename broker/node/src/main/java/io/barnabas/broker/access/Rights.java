@@ -175,6 +175,12 @@ public final class Rights {
     expect(ChangeResults.mirrorLink(link), "mirror " + link + ": " + command);
   }
 
+  /** Adds an offset reset, which needs no more than READ, to the request's changes. */
+  public void expectReset(String group) {
+    expect(
+        ChangeResults.resource(ResourceType.GROUP, group), "reset the offsets of group " + group);
+  }
+
   /** Removes the changes that were authorized so far. The caller must report their outcome. */
   public PendingChanges takeChanges() {
     if (changes == null) {
@@ -183,7 +189,15 @@ public final class Rights {
     synchronized (this) {
       List<PendingChanges.Change> taken = changes == null ? List.of() : List.copyOf(changes);
       changes = null;
-      return new PendingChanges(taken, what -> audit(Kind.CHANGED, what));
+      return new PendingChanges(taken, this::auditChange);
+    }
+  }
+
+  private void auditChange(String what, boolean isRoutine) {
+    if (isRoutine) {
+      control.auditRoutine(requester, what + " (" + api.apiName() + ")");
+    } else {
+      audit(Kind.CHANGED, what);
     }
   }
 

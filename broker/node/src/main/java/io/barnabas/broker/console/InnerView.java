@@ -1,6 +1,5 @@
 package io.barnabas.broker.console;
 
-import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.cluster.LastResult;
 import io.barnabas.broker.health.BrokerMetrics;
 import io.barnabas.broker.storage.SlowDisks;
@@ -12,6 +11,8 @@ import io.barnabas.config.acl.Requester;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.observability.audit.AuditLog;
+import io.barnabas.observability.certificate.CertificateStatus;
 import io.barnabas.observability.status.Accounts;
 import io.barnabas.observability.status.AuditEvent;
 import io.barnabas.observability.status.BrokerFigures;
@@ -135,12 +136,17 @@ public final class InnerView implements ObservedBroker, ObservedNode {
       wasCutOff = true;
       return Optional.of("this node is cut off from its cluster");
     }
-    return metrics.health(config).whyBroken();
+    return metrics.health(config).whyBroken().or(metrics.certificates()::whyUnreachable);
   }
 
   @Override
   public Optional<String> whyNotReady() {
-    return metrics.health(config).whyNotReady();
+    return metrics.health(config).whyNotReady().or(metrics.certificates()::whyUnreachable);
+  }
+
+  @Override
+  public List<CertificateStatus> certificates() {
+    return metrics.certificates().all();
   }
 
   /** Holds once after a start or a cut-off: a slow leader must not make its followers unready. */
@@ -206,7 +212,7 @@ public final class InnerView implements ObservedBroker, ObservedNode {
 
   @Override
   public List<AuditEvent> audit() {
-    return audit.latest().join();
+    return audit.latest();
   }
 
   @Override
@@ -215,8 +221,9 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   }
 
   @Override
-  public void note(AuditEvent.Kind kind, String user, String host, String what) {
-    audit.add(kind, Requester.of(Principal.ofUser(user), InetAddress.ofLiteral(host)), what);
+  public void note(AuditEvent.Kind kind, String user, String host, String what, String cluster) {
+    audit.add(
+        kind, Requester.of(Principal.ofUser(user), InetAddress.ofLiteral(host)), what, cluster);
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -30,14 +31,14 @@ import java.util.function.Supplier;
  * @param isController whether this handler serves a controller listener, where only brokers are
  *     authorized
  * @param controllers empty if requests are not forwarded
- * @param risk describes a risk in the cluster's settings that only a node can detect
+ * @param findings lines of the status that only this node can detect
  * @param others handles all other DescribeCluster requests
  */
 public record TaskStatusHandler(
     int nodeId,
     boolean isController,
     Optional<ActiveController> controllers,
-    Supplier<Optional<String>> risk,
+    Supplier<List<String>> findings,
     ApiHandler<DescribeClusterRequest> others)
     implements ApiHandler<DescribeClusterRequest> {
   private static final int TIMEOUT_MS = 5_000;
@@ -58,7 +59,7 @@ public record TaskStatusHandler(
               BuildInfo.CURRENT.versionAndCommit(),
               ProcessResources.budget(1).descriptors(),
               ConsoleMemory.RESPONSE_BYTES);
-      call.answer(facts.addTo(TaskStatus.ofThisProcess(risk.get()).response()));
+      call.answer(facts.addTo(TaskStatus.ofThisProcess(findings.get()).response()));
     } else {
       passOn(call, asked.getAsInt());
     }

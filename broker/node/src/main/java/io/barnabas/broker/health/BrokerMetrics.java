@@ -78,6 +78,7 @@ public final class BrokerMetrics {
   private volatile MetricSource process = _ -> {};
   private volatile MetricSource plugins = _ -> {};
   private volatile Supplier<ShareFigures> shares = () -> ShareFigures.NONE;
+  private volatile Certificates certificates;
 
   public BrokerMetrics(
       BrokerConfig config,
@@ -87,6 +88,7 @@ public final class BrokerMetrics {
       GroupCounters groupCounters) {
     this.config = config;
     this.nodeId = config.nodeId();
+    this.certificates = new Certificates(config, _ -> Optional.empty());
     Controller own =
         member.controller() instanceof ActiveController shared
             ? shared.own()
@@ -128,6 +130,14 @@ public final class BrokerMetrics {
   /** In the whole cluster, since this node started. Any thread. */
   public long uncleanElections() {
     return events.uncleanElections();
+  }
+
+  public void watch(Certificates ofListeners) {
+    certificates = ofListeners;
+  }
+
+  public Certificates certificates() {
+    return certificates;
   }
 
   public void countShares(Supplier<ShareFigures> source) {
@@ -193,7 +203,8 @@ public final class BrokerMetrics {
     Set<Integer> unreachable = controller.contact().unreachable();
     Totals totals = totals(member.image().get(), unreachable);
     boolean isBroker = config.cluster().isBroker();
-    List<MetricSource> sources = new ArrayList<>(List.of(controller, process, limits, plugins));
+    List<MetricSource> sources =
+        new ArrayList<>(List.of(controller, process, limits, plugins, certificates));
     sources.add(out -> totals.writeTo(out, isBroker));
     if (isBroker) {
       sources.add(

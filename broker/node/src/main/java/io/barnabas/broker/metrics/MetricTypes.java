@@ -31,6 +31,7 @@ public final class MetricTypes {
   public static final MetricType PLUGIN = new MetricType("barnabas", "Plugin");
   static final MetricType TASKS = new MetricType("barnabas", "Tasks");
   static final MetricType LOGGING = new MetricType("barnabas", "Logging");
+  public static final MetricType CERTIFICATE = new MetricType("barnabas", "Certificate");
   public static final MetricType LIMIT = new MetricType("barnabas", "Limit");
   public static final MetricType LOG_DIRECTORY = new MetricType("barnabas", "LogDirectory");
 

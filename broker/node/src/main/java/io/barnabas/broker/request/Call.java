@@ -414,7 +414,7 @@ public final class Call<Q extends Message> {
   }
 
   private void end() {
-    rights.takeChanges().onNoResponse();
+    rights.takeChanges().onNoResponse(request);
     if (endAction != null) {
       endAction.run();
     }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.security;
 
-import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.request.RequestDispatcher;
@@ -9,6 +8,7 @@ import io.barnabas.config.acl.UserGroups;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport.FrameHandler;
+import io.barnabas.observability.audit.AuditLog;
 import io.barnabas.observability.status.AuditEvent.Kind;
 import io.barnabas.protocol.Principal;
 import java.util.function.Function;

@@ -186,7 +186,31 @@ public final class ConsoleAccounts implements Accounts {
     return principal.equals(Principal.ANONYMOUS)
         || superUsers().contains(principal.toString())
         || !image.get().users().credentials(user).isEmpty()
-        || listeners.stream().anyMatch(it -> it.get().configuredUsers().contains(user));
+        || isConfigured(user);
+  }
+
+  @Override
+  public boolean hasPasswordUser(String user) {
+    return isConfigured(user)
+        || (havePasswords() && !image.get().users().credentials(user).isEmpty());
+  }
+
+  private boolean isConfigured(String user) {
+    return listeners.stream().anyMatch(it -> it.get().configuredUsers().contains(user));
+  }
+
+  @Override
+  public Optional<String> whyPasswordIsFixed(String user) {
+    if (listeners.stream().anyMatch(it -> it.get().hasPlainUser(user))) {
+      return Optional.of(
+          user + " has a PLAIN password in the brokers' sasl.jaas.config; change it there");
+    }
+    if (listeners.stream().anyMatch(it -> it.get().isOfNodes(user))) {
+      return Optional.of(
+          "the nodes log in as %s, and could not after a restart. Give them a login of their own with barnabas secure first"
+              .formatted(user));
+    }
+    return Optional.empty();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.barnabas.broker.security;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.InvalidConfigException;
 import io.barnabas.config.Listener;
+import io.barnabas.config.OpenListeners;
 import io.barnabas.config.acl.UserGroups;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
@@ -59,6 +60,25 @@ public final class Entrance {
    * @throws InvalidConfigException if its rules can't be read
    */
   public ConnectionAcceptor of(Listener listener, Service service) {
+    ConnectionAcceptor secured = byProtocol(listener, service);
+    if (!OpenListeners.isKeptOpen(config, listener.protocol())) {
+      return secured;
+    }
+    ConnectionAcceptor open =
+        byProtocol(
+            new Listener(
+                listener.name(),
+                Listener.SecurityProtocol.PLAINTEXT,
+                listener.host(),
+                listener.port()),
+            service);
+    return connection ->
+        connection.tlsSession().isPresent()
+            ? secured.accept(connection)
+            : network.openClients().watch(connection, open.accept(connection));
+  }
+
+  private ConnectionAcceptor byProtocol(Listener listener, Service service) {
     refuseStoredPlugins();
     if (listener.protocol().isEncrypted() && config.listeners().bound().contains(listener)) {
       network.catchUp(image.get());

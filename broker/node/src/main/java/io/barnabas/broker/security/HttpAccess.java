@@ -1,6 +1,5 @@
 package io.barnabas.broker.security;
 
-import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.access.ScheduledWrites;
 import io.barnabas.broker.console.InnerClients;
 import io.barnabas.broker.member.ClusterMember;
@@ -25,6 +24,7 @@ import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.EffectiveConfig;
 import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.observability.audit.AuditLog;
 import io.barnabas.observability.http.ListenerAccess;
 import io.barnabas.observability.http.PluginLogins;
 import io.barnabas.observability.status.AuditEvent;
@@ -233,6 +233,11 @@ public final class HttpAccess implements ListenerAccess {
   @Override
   public UserGroups groupsOfPasswordLogin() {
     return mechanisms.map(CurrentMechanisms::groupsOfPlainLogin).orElse(UserGroups.NONE);
+  }
+
+  @Override
+  public void noteOpenClient(InetAddress address, String server) {
+    network.openClients().noteRequest(address, server);
   }
 
   @Override

@@ -59,7 +59,7 @@ record HttpLogins(ListenerPlugins plugins, Optional<LoginTerms> terms, Origin or
     if (!enabled.has(client.mechanism())) {
       return Optional.empty();
     }
-    ServerExchange server = sasl.begin(enabled, client.mechanism(), () -> origin);
+    ServerExchange server = sasl.begin(enabled, client.mechanism(), () -> origin).exchange();
     try {
       byte[] challenge = server.answer(client.first());
       if (server.principal() == null) {

@@ -5,6 +5,7 @@ import io.barnabas.network.PeerLogLimit;
 import io.barnabas.plugin.Origin;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.login.ServerExchange;
+import io.barnabas.protocol.login.ServerExchange.Standing;
 import java.util.Locale;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,15 +44,24 @@ record LoginTerms(
     return current.get();
   }
 
+  /**
+   * One client's login.
+   *
+   * @param standing of its credential, once it has succeeded; a plugin's always stands
+   */
+  record Attempt(ServerExchange exchange, Supplier<Standing> standing) {}
+
   /** A new login by one of these mechanisms, through the plugins that have a part in it. */
-  ServerExchange begin(Mechanisms enabled, String mechanism, Supplier<Origin> origin) {
+  Attempt begin(Mechanisms enabled, String mechanism, Supplier<Origin> origin) {
     ServerExchange builtIn = enabled.begin(mechanism);
-    return network
-        .plugins()
-        .at(listener)
-        .<ServerExchange>flatMap(
-            it -> it.begin(mechanism, builtIn, network.tokens(listener), origin.get()))
-        .orElse(builtIn);
+    return new Attempt(
+        network
+            .plugins()
+            .at(listener)
+            .<ServerExchange>flatMap(
+                it -> it.begin(mechanism, builtIn, network.tokens(listener), origin.get()))
+            .orElse(builtIn),
+        () -> enabled.standingOf(mechanism, builtIn, mechanisms()));
   }
 
   /** Who a login has shown its client to be; null until that is known. */

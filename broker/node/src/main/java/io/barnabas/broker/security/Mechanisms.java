@@ -3,7 +3,9 @@ package io.barnabas.broker.security;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.InvalidConfigException;
 import io.barnabas.config.PluginSettings;
+import io.barnabas.config.SecurityFiles;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.login.BearerServer;
 import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.PlainServer;
@@ -12,6 +14,7 @@ import io.barnabas.protocol.login.ScramMechanism;
 import io.barnabas.protocol.login.ScramServer;
 import io.barnabas.protocol.login.SecurityPlugins;
 import io.barnabas.protocol.login.ServerExchange;
+import io.barnabas.protocol.login.ServerExchange.Standing;
 import io.barnabas.protocol.login.TokenVerifier;
 import io.barnabas.security.login.ClientCredentials;
 import io.barnabas.security.login.JaasFile;
@@ -25,11 +28,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +57,8 @@ final class Mechanisms {
   private final Map<String, Mechanism> byName = new HashMap<>();
   private final List<String> names;
   private final Set<String> configuredUsers = new HashSet<>();
+  private final Map<String, String> plainPasswords = new HashMap<>();
+  private final Predicate<String> isOfNodes;
 
   /**
    * One of them.
@@ -82,6 +90,13 @@ final class Mechanisms {
       Function<String, TokenVerifier> tokens,
       BootstrapUsers bootstrap) {
     names = enabled(config, listener);
+    Optional<String> nodesUser =
+        ofNodes(config, listener)
+            .filter(it -> names.contains(it) && bootstrap.nodes().isEmpty())
+            .filter(it -> new PluginSettings(config).serverHandler(listener, it).isEmpty())
+            .flatMap(it -> find(config, listener, it))
+            .map(entry -> entry.options().get("username"));
+    isOfNodes = user -> nodesUser.equals(Optional.of(user)) && !config.cluster().isAlone();
     for (String name : names) {
       if (new PluginSettings(config).serverHandler(listener, name).isPresent()) {
         byName.put(name, OF_PLUGIN);
@@ -132,6 +147,7 @@ final class Mechanisms {
     if (name.equals(PLAIN)) {
       Map<String, String> passwords = passwords(config, listener);
       configuredUsers.addAll(passwords.keySet());
+      plainPasswords.putAll(passwords);
       BiPredicate<String, String> known =
           (user, password) -> matches(passwords.get(user), password);
       return new Mechanism(() -> new PlainServer(known), known);
@@ -150,11 +166,20 @@ final class Mechanisms {
         user -> {
           ScramCredential known = image.get().users().find(user, scram);
           boolean isRevoked =
-              bootstrap.wasCreated(user, scram) && !isUsedByNodes(config, listener, image.get());
+              bootstrap.wasCreated(user, scram)
+                  && (bootstrap.nodes().isPresent()
+                      || !isUsedByNodes(config, listener, image.get()));
           return known != null || isRevoked ? known : own.find(user);
         };
+    Optional<NodePasswords> nodes =
+        bootstrap.nodes().filter(_ -> ofNodes(config, listener).isPresent());
+    Function<String, List<ScramCredential>> overSasl =
+        user ->
+            nodes.isPresent() && user.equals(SecurityFiles.NODE_USER)
+                ? nodes.get().credentials(scram)
+                : Stream.ofNullable(credentials.apply(user)).toList();
     return new Mechanism(
-        () -> new ScramServer(scram, credentials, tokens::find, Nonces.next()),
+        () -> new ScramServer(scram, overSasl, tokens::find, Nonces.next()),
         (user, password) -> {
           ScramCredential known = credentials.apply(user);
           return known != null && known.matches(password);
@@ -275,6 +300,37 @@ final class Mechanisms {
   /** The users whose passwords are in JAAS settings. */
   Set<String> configuredUsers() {
     return configuredUsers;
+  }
+
+  /** Whether the user has a PLAIN password, which only the broker's settings can change. */
+  boolean hasPlainUser(String user) {
+    return plainPasswords.containsKey(user);
+  }
+
+  /** Whether several nodes log in here with this user's password from their JAAS configuration. */
+  boolean isOfNodes(String user) {
+    return isOfNodes.test(user);
+  }
+
+  /**
+   * What has become of a login that these mechanisms began. The nodes' JAAS login always stands:
+   * they could not log in again before each has restarted.
+   *
+   * @param now the listener's present mechanisms
+   */
+  Standing standingOf(String mechanism, ServerExchange login, Mechanisms now) {
+    Principal known = login.principal();
+    if (known == null || (!known.isDelegate() && isOfNodes(known.name()))) {
+      return Standing.VALID;
+    }
+    if (!now.has(mechanism) || (mechanism.equals(PLAIN) && !now.hasPlainUser(known.name()))) {
+      return Standing.DELETED;
+    }
+    return mechanism.equals(PLAIN)
+            && !Objects.equals(
+                plainPasswords.get(known.name()), now.plainPasswords.get(known.name()))
+        ? Standing.CHANGED
+        : login.standing();
   }
 
   boolean havePasswords() {

@@ -97,6 +97,21 @@ public interface Network extends NodeTransports {
     return ClientSecurity.NONE;
   }
 
+  /** Closes connections whose credential is gone. A plain network has no logins to watch. */
+  default OpenLogins openLogins() {
+    return new OpenLogins();
+  }
+
+  /** Who connects without a login. A plain network keeps no listener open beside a secured one. */
+  default OpenClients openClients() {
+    return new OpenClients(() -> 0);
+  }
+
+  /** What is wrong or risky about the node's security, as lines of a {@code TaskStatus}. */
+  default List<String> findings() {
+    return List.of();
+  }
+
   /** What is remembered of the users in SCRAM JAAS lines. */
   default BootstrapUsers bootstrapUsers() {
     return BootstrapUsers.NONE;

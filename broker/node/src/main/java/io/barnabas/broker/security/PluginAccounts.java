@@ -105,6 +105,19 @@ record PluginAccounts(
   }
 
   @Override
+  public boolean hasPasswordUser(String user) {
+    return builtIn.hasPasswordUser(user);
+  }
+
+  /** A plugin may have its own store of passwords, or give the login another name. */
+  @Override
+  public Optional<String> whyPasswordIsFixed(String user) {
+    return login.isPresent() && !builtIn.hasPasswordUser(user)
+        ? Accounts.super.whyPasswordIsFixed(user)
+        : builtIn.whyPasswordIsFixed(user);
+  }
+
+  @Override
   public Set<String> superUsers() {
     return builtIn.superUsers();
   }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.security;
 
-import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.security.token.TokenGroups;
 import io.barnabas.config.acl.UserGroups;
@@ -10,6 +9,7 @@ import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Stages;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport.FrameHandler;
+import io.barnabas.observability.audit.AuditLog;
 import io.barnabas.plugin.Origin;
 import io.barnabas.plugin.PluginExchange;
 import io.barnabas.plugin.PluginExchange.Step;
@@ -58,6 +58,7 @@ final class SaslLogin implements FrameHandler {
   private final Queue<Exchange> held = new ArrayDeque<>();
   private @Nullable FrameHandler served;
   private @Nullable Session session;
+  private OpenLogins.@Nullable Login watched;
   private State state = new Greeting(2);
   private byte @Nullable [] bearerMessage;
 
@@ -78,8 +79,12 @@ final class SaslLogin implements FrameHandler {
    *
    * @param isFramed whether they are in requests; old clients send them as they are
    */
-  private record Answering(String mechanism, ServerExchange exchange, boolean isFramed)
-      implements State {}
+  private record Answering(String mechanism, LoginTerms.Attempt attempt, boolean isFramed)
+      implements State {
+    ServerExchange exchange() {
+      return attempt.exchange();
+    }
+  }
 
   /** A plugin looks at a token. Frames that come meanwhile wait. */
   private record Checking() implements State {}
@@ -264,6 +269,18 @@ final class SaslLogin implements FrameHandler {
     terms.network().plugins().peers().ifPresent(it -> it.renew(first, principal));
     session = Session.begin(login.mechanism(), first, lifetimeMs, connection.shard().clock());
     state = new Known();
+    stopWatching();
+    watched =
+        terms
+            .network()
+            .openLogins()
+            .add(connection, AuditLog.printable(first.toString()), login.attempt().standing());
+  }
+
+  private void stopWatching() {
+    if (watched != null) {
+      watched.end();
+    }
   }
 
   /** The credential's own end counts where it comes first. */
@@ -343,6 +360,7 @@ final class SaslLogin implements FrameHandler {
   public void onClosed() {
     state = new Refused();
     deadline.cancel();
+    stopWatching();
     anonymous.onClosed();
     if (served != null) {
       served.onClosed();

@@ -1,23 +1,31 @@
 package io.barnabas.broker.security;
 
+import io.barnabas.broker.health.Certificates;
 import io.barnabas.broker.security.token.JsonWebTokens;
 import io.barnabas.client.network.ClientSecurity;
 import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.InvalidConfigException;
 import io.barnabas.config.Listener;
 import io.barnabas.config.Listener.SecurityProtocol;
+import io.barnabas.config.OpenListeners;
 import io.barnabas.config.PluginSettings;
+import io.barnabas.config.SecurityFiles;
+import io.barnabas.config.ZooKeeperSettings;
 import io.barnabas.environment.Defects;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.real.BlockingTask;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.EffectiveConfig;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.network.NettyTransport;
 import io.barnabas.network.TlsTransport;
+import io.barnabas.observability.status.TaskStatus;
 import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.login.ClientLogins;
 import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.LoginRefusedException;
 import io.barnabas.protocol.login.LoginTransport;
+import io.barnabas.protocol.login.ScramMechanism;
 import io.barnabas.protocol.login.TokenVerifier;
 import io.barnabas.security.login.ClientCredentials;
 import io.barnabas.security.tls.TlsSettings;
@@ -37,16 +45,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SecuredNetwork implements Network, AutoCloseable {
   private static final String CLIENT_AUTH = "ssl.client.auth";
+  private static final String GRACE = "sasl.changed.password.grace.ms";
+  private static final long RELOAD_MS = 2_000;
   private static final String BROKERS_MECHANISM = "sasl.mechanism.inter.broker.protocol";
 
   private final BrokerConfig started;
   private final NettyTransport plain;
   private final BootstrapUsers bootstrapUsers;
   private final Plugins plugins;
-  private final Map<String, Transport> encrypted = new ConcurrentHashMap<>();
+  private final Map<String, TlsTransport> encrypted = new ConcurrentHashMap<>();
   private final Map<String, ClientLogins> accounts = new ConcurrentHashMap<>();
   private final Map<String, JsonWebTokens> tokens = new HashMap<>();
-  private @Nullable Object followed;
+  private final OpenLogins openLogins = new OpenLogins();
+  private final OpenClients openClients = new OpenClients(System::nanoTime);
+  private final Optional<BlockingTask> reloads;
+  private @Nullable ClusterImage followed;
   private volatile BrokerConfig current;
 
   /** The network of a broker with these settings. Blocks where it has to fetch keys. */
@@ -72,6 +85,59 @@ public final class SecuredNetwork implements Network, AutoCloseable {
     }
     plugins =
         Plugins.load(config, (listener, mechanism) -> Mechanisms.find(config, listener, mechanism));
+    reloads =
+        bootstrapUsers
+            .nodes()
+            .map(
+                nodes ->
+                    new BlockingTask(
+                        Thread.ofVirtual(),
+                        "node password reload",
+                        RELOAD_MS,
+                        RELOAD_MS,
+                        () -> reload(nodes)));
+  }
+
+  private void reload(NodePasswords nodes) {
+    if (nodes.reload()) {
+      checkLogins();
+    }
+  }
+
+  private void checkLogins() {
+    openLogins.check(Long.parseLong(String.valueOf(current.textOf("", GRACE)).strip()));
+  }
+
+  @Override
+  public OpenLogins openLogins() {
+    return openLogins;
+  }
+
+  @Override
+  public OpenClients openClients() {
+    return openClients;
+  }
+
+  public Certificates certificates() {
+    return new Certificates(
+        started, name -> Optional.ofNullable(encrypted.get(name)).map(TlsTransport::context));
+  }
+
+  @Override
+  public List<String> findings() {
+    List<String> findings = new ArrayList<>(certificates().findings());
+    if (started.authenticatesClients()) {
+      started
+          .cluster()
+          .zooKeeper()
+          .flatMap(ZooKeeperSettings::exposure)
+          .ifPresent(it -> findings.add(TaskStatus.RISK + it + "."));
+    }
+    if (encrypted.values().stream().anyMatch(TlsTransport::servesPlaintext)) {
+      findings.add(TaskStatus.KEPT_OPEN);
+      findings.addAll(openClients.findings());
+    }
+    return findings;
   }
 
   /** Whoever stops the broker closes them: it needs them until then. */
@@ -97,13 +163,21 @@ public final class SecuredNetwork implements Network, AutoCloseable {
   @SuppressWarnings("ReferenceEquality")
   public void follow(ClusterImage image) {
     bootstrapUsers.follow(image);
-    if (image.configs() != followed) {
-      followed = image.configs();
-      BrokerConfig before = current;
+    ClusterImage last = followed;
+    followed = image;
+    BrokerConfig before = current;
+    if (last == null || image.configs() != last.configs()) {
       current = EffectiveConfig.of(started, image);
-      if (!encrypted.isEmpty() && !before.layers().equals(current.layers())) {
-        Thread.ofVirtual().name("certificates").start(() -> Defects.guard(this::reloadTls));
-      }
+    }
+    boolean isReconfigured = before != current && !before.layers().equals(current.layers());
+    if (isReconfigured && !encrypted.isEmpty()) {
+      Thread.ofVirtual().name("certificates").start(() -> Defects.guard(this::reloadTls));
+    }
+    if (isReconfigured
+        || last == null
+        || image.users() != last.users()
+        || image.tokens() != last.tokens()) {
+      checkLogins();
     }
   }
 
@@ -116,12 +190,13 @@ public final class SecuredNetwork implements Network, AutoCloseable {
   }
 
   private void reloadTls() {
-    encrypted.values().forEach(transport -> ((TlsTransport) transport).context().refresh());
+    encrypted.values().forEach(transport -> transport.context().refresh());
   }
 
   @Override
   public void close() {
     tokens.values().forEach(JsonWebTokens::close);
+    reloads.ifPresent(BlockingTask::close);
     bootstrapUsers.flush();
   }
 
@@ -169,7 +244,16 @@ public final class SecuredNetwork implements Network, AutoCloseable {
       return transport;
     }
     ClientLogins credentials = credentials(listener, mechanismName);
-    return new LoginTransport(transport, "broker-" + started.nodeId(), credentials);
+    return new LoginTransport(
+        transport,
+        "broker-" + started.nodeId(),
+        credentials,
+        Optional.<Transport>of(plain).filter(_ -> isKeptOpen(listener)));
+  }
+
+  /** Then other nodes may not have restarted with TLS yet. */
+  private boolean isKeptOpen(String listener) {
+    return OpenListeners.isKeptOpen(started, started.listeners().protocolOf(listener));
   }
 
   /** All connections to a listener share one ticket or token. */
@@ -177,19 +261,37 @@ public final class SecuredNetwork implements Network, AutoCloseable {
     String mechanism = Objects.requireNonNull(started.textOf(listener, mechanismName));
     return accounts.computeIfAbsent(
         listener,
-        _ ->
-            plugins
-                .at(listener)
-                .flatMap(it -> it.logins(mechanism))
-                .orElseGet(
-                    () ->
-                        ClientCredentials.of(
-                            mechanism,
-                            Mechanisms.entry(started, listener, mechanism),
-                            name ->
-                                name.startsWith("sasl.server.")
-                                    ? null
-                                    : started.textOf(listener, mechanism, name))));
+        _ -> {
+          ClientLogins configured = configuredLogins(listener, mechanism);
+          return bootstrapUsers
+              .nodes()
+              .map(nodes -> nodes.logins(requireScram(mechanismName, mechanism), configured))
+              .orElse(configured);
+        });
+  }
+
+  private static ScramMechanism requireScram(String setting, String mechanism) {
+    return ScramMechanism.forName(mechanism)
+        .orElseThrow(
+            () ->
+                new InvalidConfigException(
+                    "%s needs SCRAM, but %s is %s. Remove one of the two"
+                        .formatted(SecurityFiles.NODE_PASSWORDS, setting, mechanism)));
+  }
+
+  private ClientLogins configuredLogins(String listener, String mechanism) {
+    return plugins
+        .at(listener)
+        .flatMap(it -> it.logins(mechanism))
+        .orElseGet(
+            () ->
+                ClientCredentials.of(
+                    mechanism,
+                    Mechanisms.entry(started, listener, mechanism),
+                    name ->
+                        name.startsWith("sasl.server.")
+                            ? null
+                            : started.textOf(listener, mechanism, name)));
   }
 
   @Override
@@ -214,14 +316,20 @@ public final class SecuredNetwork implements Network, AutoCloseable {
             : Optional.empty(),
         listener.protocol().hasLogin()
             ? Optional.of(credentials(listener.name(), BROKERS_MECHANISM))
-            : Optional.empty());
+            : Optional.empty(),
+        isKeptOpen(listener.name()));
   }
 
   private Transport of(String listener) {
     SecurityProtocol protocol = started.listeners().protocolOf(listener);
     return protocol.isEncrypted()
         ? encrypted.computeIfAbsent(
-            listener, name -> plain.withTls(() -> settingsOf(current, name, protocol)))
+            listener,
+            name ->
+                new TlsTransport(
+                    plain,
+                    plain.withTls(() -> settingsOf(current, name, protocol)).context(),
+                    isKeptOpen(name)))
         : plain;
   }
 

@@ -9,6 +9,7 @@ import io.barnabas.protocol.login.ScramCredential;
 import io.barnabas.protocol.login.ScramMechanism;
 import io.barnabas.security.login.Nonces;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,7 +43,7 @@ final class TokenAccounts {
       salted.keySet().removeIf(known -> !tokens.containsKey(known));
     }
     return new ScramAccount(
-        salted.computeIfAbsent(id, _ -> salt(token)),
+        List.of(salted.computeIfAbsent(id, _ -> salt(token))),
         new Principal(token.owner().type(), token.owner().name(), true),
         OptionalLong.of(token.expiryMs()));
   }

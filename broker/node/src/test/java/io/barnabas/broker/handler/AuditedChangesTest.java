@@ -8,6 +8,7 @@ import io.barnabas.protocol.message.AlterClientQuotasRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
+import io.barnabas.protocol.message.AlterUserScramCredentialsRequest;
 import io.barnabas.protocol.message.CreatePartitionsRequest;
 import io.barnabas.protocol.message.CreatePartitionsRequest.CreatePartitionsTopic;
 import io.barnabas.protocol.message.CreateTopicsRequest;
@@ -24,6 +25,7 @@ import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConf
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataRequest.MetadataRequestTopic;
 import io.barnabas.protocol.message.UnregisterBrokerRequest;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -129,8 +131,8 @@ class AuditedChangesTest {
         .containsExactly(
             "CREATE TOPIC new (CreateTopics)",
             "CREATE TOPIC auto (Metadata)",
-            "ALTER_CONFIGS TOPIC a.b (IncrementalAlterConfigs)",
-            "ALTER_CONFIGS CLUSTER kafka-cluster (AlterClientQuotas)",
+            "ALTER_CONFIGS TOPIC a.b: set retention.ms (IncrementalAlterConfigs)",
+            "ALTER_CONFIGS CLUSTER kafka-cluster: set producer_byte_rate of user ann (AlterClientQuotas)",
             "DELETE TOPIC a.b, in part (DeleteRecords)",
             "DELETE TOPIC new (DeleteTopics)");
   }
@@ -141,5 +143,38 @@ class AuditedChangesTest {
     send(creation("new"));
     assertThat(broker.auditedChanges())
         .containsExactly("CREATE TOPIC new, unconfirmed (CreateTopics)");
+  }
+
+  @Test
+  void eachChangeHasALineThatSaysWhatItDid() {
+    var password =
+        new AlterUserScramCredentialsRequest.ScramCredentialUpsertion()
+            .name("ann")
+            .mechanism((byte) 2)
+            .iterations(4096)
+            .salt(ByteBuffer.allocate(16))
+            .saltedPassword(ByteBuffer.allocate(64));
+    var unknown = new AlterUserScramCredentialsRequest.ScramCredentialDeletion().name("bob");
+    AlterClientQuotasRequest removal = quota("producer_byte_rate");
+    removal.entries().getFirst().ops().getFirst().remove(true);
+    IncrementalAlterConfigsRequest reset = retention("");
+    reset.resources().getFirst().configs().getFirst().configOperation((byte) 1);
+
+    send(new AlterUserScramCredentialsRequest().upsertions(List.of(password)));
+    send(
+        new AlterUserScramCredentialsRequest()
+            .upsertions(List.of(password))
+            .deletions(List.of(unknown.mechanism((byte) 2))));
+    send(removal);
+    send(reset);
+
+    String set =
+        "ALTER CLUSTER kafka-cluster: set the SCRAM-SHA-512 password of ann (AlterUserScramCredentials)";
+    assertThat(broker.auditedChanges())
+        .containsExactly(
+            set,
+            set,
+            "ALTER_CONFIGS CLUSTER kafka-cluster: delete producer_byte_rate of user ann (AlterClientQuotas)",
+            "ALTER_CONFIGS TOPIC a.b: delete retention.ms (IncrementalAlterConfigs)");
   }
 }

@@ -7,7 +7,6 @@ import io.barnabas.broker.BrokerParts;
 import io.barnabas.broker.Coordination;
 import io.barnabas.broker.ServedApis;
 import io.barnabas.broker.access.AccessControl;
-import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.coordinator.CoordinatorTopic;
 import io.barnabas.broker.coordinator.HostedCoordinators;
@@ -42,6 +41,7 @@ import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.store.LocalMetadataStore;
+import io.barnabas.observability.audit.AuditLog;
 import io.barnabas.observability.status.AuditEvent;
 import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.Principal;
@@ -86,7 +86,7 @@ final class TestBroker {
   private final Controller controller;
   private final ControllerClient client;
   private final ApiTable apis;
-  private final AuditLog audit = new AuditLog(controllerShard);
+  private final AuditLog audit = new AuditLog(controllerShard.clock()::wallMs);
   private CompletionStage<List<LogDir>> logDirs = CompletableFuture.completedStage(List.of());
 
   /** Starts it with the settings of a properties file. */
@@ -116,7 +116,8 @@ final class TestBroker {
                 _ -> logDirs,
                 (_, _) -> CompletableFuture.completedStage(Map.of()),
                 coordination(config, partitions),
-                Optional.empty()));
+                Optional.empty(),
+                List::of));
     await(controller::open);
     register(ID, "localhost");
     LISTENERS.keySet().forEach(this::listen);
@@ -303,7 +304,7 @@ final class TestBroker {
 
   /** The changes in the audit log, the oldest first. */
   List<String> auditedChanges() {
-    return await(audit::latest).reversed().stream()
+    return audit.latest().reversed().stream()
         .filter(it -> it.kind() == AuditEvent.Kind.CHANGED)
         .map(AuditEvent::what)
         .toList();

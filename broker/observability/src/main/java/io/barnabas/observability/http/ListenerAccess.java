@@ -99,6 +99,9 @@ public interface ListenerAccess {
     return UserGroups.NONE;
   }
 
+  /** Notes a request that is served only because the listener is kept open. */
+  default void noteOpenClient(InetAddress address, String server) {}
+
   void audit(AuditEvent.Kind kind, Requester who, String what);
 
   /**

@@ -45,6 +45,16 @@ public interface Accounts {
     return false;
   }
 
+  /** Whether the cluster has, or its settings name, a password user of this name. */
+  default boolean hasPasswordUser(String user) {
+    return false;
+  }
+
+  /** Why the console can't replace the user's password with a SCRAM credential; empty if it can. */
+  default Optional<String> whyPasswordIsFixed(String user) {
+    return Optional.of("the password of " + user + " is kept outside the cluster; change it there");
+  }
+
   /** Whether plugins have a say in logins, so that no stamp tells when a password changes. */
   default boolean hasPlugins() {
     return false;

@@ -14,5 +14,10 @@ public interface ConsoleHost {
   Accounts accounts();
 
   /** Notes what a visitor of the console does, without any values that are set. */
-  void note(AuditEvent.Kind kind, String user, String host, String what);
+  void note(AuditEvent.Kind kind, String user, String host, String what, String cluster);
+
+  /** The same for what concerns the console itself, or this node's cluster. */
+  default void note(AuditEvent.Kind kind, String user, String host, String what) {
+    note(kind, user, host, what, "");
+  }
 }

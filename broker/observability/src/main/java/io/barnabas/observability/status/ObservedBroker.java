@@ -1,5 +1,6 @@
 package io.barnabas.observability.status;
 
+import io.barnabas.observability.certificate.CertificateStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,11 @@ public interface ObservedBroker extends ObservedCluster, ConsoleHost {
   /** The used percent of each limit at which this node refuses clients, by the limit's name. */
   default Map<String, Long> limitUsage() {
     return Map.of();
+  }
+
+  /** One for each listener with TLS. */
+  default List<CertificateStatus> certificates() {
+    return List.of();
   }
 
   /** In the whole cluster, since this node started. */

@@ -25,16 +25,24 @@ public record TaskStatus(List<String> lines) {
   /** The prefix of a line that reports a risky setting rather than a failure. */
   public static final String RISK = "risk: ";
 
+  public static final String KEPT_OPEN =
+      RISK + "it still serves clients without a login. End that with barnabas secure --finish.";
+
+  /** The prefix of a line that names such a client. */
+  public static final String OPEN_CLIENT = RISK + "still without a login: ";
+
+  public static final String PAST_OPEN_CLIENT = RISK + "earlier without a login: ";
+
   private static final int TAG = 10_000;
 
-  /** Collects this process's status, and adds the given risk if present. */
-  public static TaskStatus ofThisProcess(Optional<String> risk) {
+  /** Collects this process's status, and adds the node's other lines. */
+  public static TaskStatus ofThisProcess(List<String> others) {
     return new TaskStatus(
         Stream.of(
                 ProcessTasks.troubles().stream().map(TaskStatus::line),
                 ProcessTasks.defects().stream().map(TaskStatus::line),
                 OpenJmxPort.warning(System.getProperties()).map(RISK::concat).stream(),
-                risk.map(RISK::concat).stream())
+                others.stream())
             .flatMap(lines -> lines)
             .toList());
   }

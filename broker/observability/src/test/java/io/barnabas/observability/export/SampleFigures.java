@@ -57,7 +57,8 @@ final class SampleFigures {
       }
 
       @Override
-      public void note(AuditEvent.Kind kind, String user, String host, String what) {}
+      public void note(
+          AuditEvent.Kind kind, String user, String host, String what, String cluster) {}
 
       @Override
       public Cluster connect() {

@@ -76,6 +76,18 @@ public final class ClusterZnodes {
           "/config/ips",
           "/config/changes");
 
+  /** The top znodes of a cluster, which may share the level with other programs. */
+  private static final List<String> PROTECTED =
+      Stream.concat(
+              Stream.concat(
+                      ROOTS.stream(),
+                      Stream.of("/cluster", "/controller", "/controller_epoch", "/feature"))
+                  .map(path -> path.replaceFirst("(?<=.)/.*", ""))
+                  .filter(path -> !path.equals("/config")),
+              Stream.of("/config"))
+          .distinct()
+          .toList();
+
   private final Mirror mirror;
   private final TopicZnodes topics;
   private final ConfigZnodes configs;
@@ -95,6 +107,7 @@ public final class ClusterZnodes {
     Stream.concat(ROOTS.stream(), FOLDERS.stream()).forEach(path -> znodes.ensure(path, ""));
     znodes.ensure(
         "/feature", Json.ofVersion(1).put("status", 1).putPOJO("features", Map.of()).toString());
+    znodes.protect(PROTECTED);
   }
 
   /**

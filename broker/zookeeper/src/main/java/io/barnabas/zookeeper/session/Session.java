@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.barnabas.config.ZooKeeperSettings;
 import io.barnabas.metadata.MetadataStoreException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -170,6 +171,45 @@ final class Session implements Znodes {
     ACL creator = new ACL(Perms.ALL, new Id("auth", ""));
     boolean isSecret = SECRET_PATHS.stream().anyMatch(it -> fullPath.startsWith(chroot + it));
     return isSecret ? Arrays.asList(creator) : Arrays.asList(creator, new ACL(Perms.READ, anyone));
+  }
+
+  @Override
+  public void protect(List<String> roots) {
+    if (!settings.protectsZnodes() || !isOpenToAll(roots.getLast())) {
+      return;
+    }
+    List<String> paths = new ArrayList<>();
+    for (List<String> level = roots; !level.isEmpty(); ) {
+      paths.addAll(0, level);
+      level =
+          children(level, _ -> false).entrySet().stream()
+              .flatMap(it -> it.getValue().stream().map(name -> it.getKey() + "/" + name))
+              .toList();
+    }
+    askAll(
+        paths,
+        (path, answer) ->
+            client.setACL(
+                chroot + path,
+                rights(chroot + path),
+                -1,
+                (code, _, _, _) -> answer.complete(new Answer<>(Code.get(code), () -> true)),
+                null));
+  }
+
+  private boolean isOpenToAll(String path) {
+    Map<String, List<ACL>> found =
+        askAll(
+            List.of(path),
+            (_, answer) ->
+                client.getACL(
+                    chroot + path,
+                    new Stat(),
+                    (code, _, _, acls, _) ->
+                        answer.complete(new Answer<>(Code.get(code), () -> acls)),
+                    null));
+    return found.getOrDefault(path, List.of()).stream()
+        .anyMatch(it -> it.getId().getScheme().equals("world") && it.getPerms() != Perms.READ);
   }
 
   @Override

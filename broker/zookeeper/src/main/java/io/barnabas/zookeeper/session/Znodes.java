@@ -73,6 +73,13 @@ public interface Znodes extends AutoCloseable {
   /** Makes a znode and its parents, the chroot too, unless they are there. */
   void ensure(String path, String text);
 
+  /**
+   * With {@code zookeeper.set.acl}, protects znodes that were made without it.
+   *
+   * @param roots each is protected with all below it; the last one's ACL shows that all are done
+   */
+  default void protect(List<String> roots) {}
+
   /** Ends the session and its ephemeral znodes. */
   @Override
   void close();

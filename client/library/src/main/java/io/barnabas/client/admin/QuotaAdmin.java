@@ -36,10 +36,17 @@ public final class QuotaAdmin {
 
   /** The quotas of entities that have these parts and no others. */
   public List<EntryData> list(List<ComponentData> parts) {
+    return describe(new DescribeClientQuotasRequest().components(parts).strict(true));
+  }
+
+  /** The quotas of entities that have this part, whatever else they have. */
+  public List<EntryData> listWith(ComponentData part) {
+    return describe(new DescribeClientQuotasRequest().components(List.of(part)).strict(false));
+  }
+
+  private List<EntryData> describe(DescribeClientQuotasRequest request) {
     DescribeClientQuotasResponse answer =
-        cluster.askAny(
-            new DescribeClientQuotasRequest().components(parts).strict(true),
-            DescribeClientQuotasResponse.class);
+        cluster.askAny(request, DescribeClientQuotasResponse.class);
     ServerErrorException.check(answer.errorCode(), answer.errorMessage());
     List<EntryData> entries = answer.entries();
     return entries == null ? List.of() : entries;

@@ -9,8 +9,9 @@ import io.barnabas.protocol.message.AlterUserScramCredentialsRequest.ScramCreden
 import io.barnabas.protocol.message.AlterUserScramCredentialsResponse;
 import io.barnabas.protocol.message.DescribeUserScramCredentialsRequest;
 import io.barnabas.protocol.message.DescribeUserScramCredentialsResponse;
-import io.barnabas.security.login.Nonces;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,9 +32,17 @@ public final class ScramAdmin {
     this.cluster = cluster;
   }
 
-  /** Gives a user a password; the broker never sees it. Takes milliseconds for the arithmetic. */
+  /**
+   * Gives a user a password; the broker never sees it. Takes milliseconds for the arithmetic. The
+   * salt is fixed for each cluster and user, so setting the same password again changes nothing,
+   * and closes no connection.
+   */
   public void put(String user, ScramMechanism mechanism, String password, int iterations) {
-    byte[] salt = Nonces.nextBytes(SALT_BYTES);
+    byte[] salt =
+        Arrays.copyOf(
+            mechanism.hash(
+                (cluster.view().clusterId() + " " + user).getBytes(StandardCharsets.UTF_8)),
+            SALT_BYTES);
     alter(
         new AlterUserScramCredentialsRequest()
             .upsertions(

@@ -30,9 +30,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tls empty for plaintext
  * @param credentials empty where nobody logs in
+ * @param acceptsPlaintext whether a broker that has no TLS yet is used without any security
  */
-public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogins> credentials) {
+public record ClientSecurity(
+    Optional<TlsSettings> tls, Optional<ClientLogins> credentials, boolean acceptsPlaintext) {
   public static final ClientSecurity NONE = new ClientSecurity(Optional.empty(), Optional.empty());
+
+  public ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogins> credentials) {
+    this(tls, credentials, false);
+  }
 
   /**
    * Reads {@code security.protocol} and what it needs.
@@ -103,7 +109,13 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogins> c
     Transport encrypted =
         tls.<Transport>map(settings -> plain.withTls(() -> settings)).orElse(plain);
     return credentials
-        .<Transport>map(known -> new LoginTransport(encrypted, clientId, known))
+        .<Transport>map(
+            known ->
+                new LoginTransport(
+                    encrypted,
+                    clientId,
+                    known,
+                    Optional.<Transport>of(plain).filter(it -> acceptsPlaintext)))
         .orElse(encrypted);
   }
 }

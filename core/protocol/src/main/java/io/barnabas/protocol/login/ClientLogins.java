@@ -1,5 +1,6 @@
 package io.barnabas.protocol.login;
 
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Begins the logins of one account. Any shard may ask; it does not wait. */
@@ -10,4 +11,9 @@ public interface ClientLogins {
    * on another thread. It fails with {@link LoginRefusedException} if there is none to be had.
    */
   CompletionStage<ClientExchange> begin(String host);
+
+  /** The logins that a connection tries in turn, while a server refuses them. */
+  default List<ClientLogins> inTurn() {
+    return List.of(this);
+  }
 }

@@ -57,6 +57,14 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
   private @Nullable ClientExchange login;
   private boolean isLoggedIn;
 
+  /** The login in use, and those to try after it. */
+  private List<ClientLogins> logins;
+
+  private boolean mayFallBack = true;
+
+  /** The first refusal names the login that should have worked. */
+  private @Nullable Throwable refusal;
+
   LoginConnection(
       Shard shard, LoginTransport terms, InetSocketAddress address, AnswerHandler handler) {
     this.shard = shard;
@@ -64,6 +72,7 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
     this.terms = terms;
     this.address = address;
     this.handler = handler;
+    this.logins = terms.logins().inTurn();
   }
 
   void open() {
@@ -83,13 +92,16 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
 
   private void logIn() {
     isLoggedIn = false;
+    OutboundConnection attempt = connection;
     Stages.whenDone(
-        terms.logins().begin(address.getHostString()),
-        (begun, failure) -> shard.execute(() -> onBegun(begun, failure)));
+        logins.getFirst().begin(address.getHostString()),
+        (begun, failure) -> shard.execute(() -> onBegun(attempt, begun, failure)));
   }
 
-  private void onBegun(ClientExchange begun, @Nullable Throwable failure) {
-    if (tasks.isClosed()) {
+  @SuppressWarnings("ReferenceEquality")
+  private void onBegun(
+      @Nullable OutboundConnection attempt, ClientExchange begun, @Nullable Throwable failure) {
+    if (tasks.isClosed() || attempt != connection) {
       return;
     }
     if (failure == null) {
@@ -134,6 +146,7 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
       return;
     }
     asked = null;
+    mayFallBack = false;
     try {
       Message answer =
           ResponseFrame.read(
@@ -224,6 +237,8 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
   private void onLoggedIn(long lifetimeMs) {
     login = null;
     isLoggedIn = true;
+    logins = List.of(logins.getFirst());
+    refusal = null;
     if (lifetimeMs > 0) {
       tasks.timer("SASL re-authentication", this::logIn).runIn((long) (lifetimeMs * RENEW_AFTER));
     }
@@ -233,7 +248,15 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
   }
 
   private void fail(Throwable cause) {
-    onClosed(new IOException("Authentication failed: " + cause.getMessage(), cause));
+    Throwable first = refusal == null ? cause : refusal;
+    if (logins.size() > 1) {
+      refusal = first;
+      logins = logins.subList(1, logins.size());
+      Objects.requireNonNull(connection).close();
+      open();
+    } else {
+      end(new IOException("Authentication failed: " + first.getMessage(), first));
+    }
   }
 
   @Override
@@ -247,6 +270,17 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
 
   @Override
   public void onClosed(IOException reason) {
+    if (mayFallBack && isEstablished() && terms.plaintext().isPresent()) {
+      mayFallBack = false;
+      asked = null;
+      connection = terms.plaintext().get().connect(shard, address, this);
+      onLoggedIn(0);
+    } else {
+      end(reason);
+    }
+  }
+
+  private void end(IOException reason) {
     close();
     handler.onClosed(reason);
   }

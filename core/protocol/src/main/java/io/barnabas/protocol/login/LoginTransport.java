@@ -5,6 +5,7 @@ import io.barnabas.environment.OutboundConnection.AnswerHandler;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -12,9 +13,15 @@ import java.util.concurrent.CompletionStage;
  *
  * @param clientId what the login's requests call this process
  * @param logins begins a new login
+ * @param plaintext used without a login for a server that ends the connection before any answer
  */
-public record LoginTransport(Transport transport, String clientId, ClientLogins logins)
+public record LoginTransport(
+    Transport transport, String clientId, ClientLogins logins, Optional<Transport> plaintext)
     implements Transport {
+  public LoginTransport(Transport transport, String clientId, ClientLogins logins) {
+    this(transport, clientId, logins, Optional.empty());
+  }
+
   @Override
   public CompletionStage<Listening> listen(InetSocketAddress address, ConnectionAcceptor acceptor) {
     return transport.listen(address, acceptor);

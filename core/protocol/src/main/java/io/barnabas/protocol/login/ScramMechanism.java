@@ -51,7 +51,7 @@ public enum ScramMechanism {
         .findFirst();
   }
 
-  byte[] hash(byte[] bytes) {
+  public byte[] hash(byte[] bytes) {
     try {
       return MessageDigest.getInstance(digest).digest(bytes);
     } catch (GeneralSecurityException e) {

@@ -3,6 +3,9 @@ package io.barnabas.protocol.login;
 import io.barnabas.protocol.Principal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -18,23 +21,29 @@ public final class ScramServer implements ServerExchange {
   private static final Pattern FIRST = Pattern.compile("[ny],(?:a=([^,]*))?,(.*)", Pattern.DOTALL);
 
   private final ScramMechanism mechanism;
-  private final Function<String, @Nullable ScramCredential> credentials;
+  private final Function<String, List<ScramCredential>> credentials;
   private final Function<String, @Nullable ScramAccount> tokens;
   private final String ownNonce;
   private @Nullable Started started;
   private @Nullable Principal principal;
+  private byte[] provedKey = {};
 
   private record Started(
-      String user, ScramAccount account, String header, String nonce, String transcript) {}
+      String user,
+      boolean isToken,
+      ScramAccount account,
+      String header,
+      String nonce,
+      String transcript) {}
 
   /**
-   * @param credentials of a user's name, null where there is none of the mechanism
+   * @param credentials of a user's name, as in {@link ScramAccount}; empty for an unknown user
    * @param tokens of a delegation token's id, null where there is none
    * @param ownNonce never used before, and not to be guessed
    */
   public ScramServer(
       ScramMechanism mechanism,
-      Function<String, @Nullable ScramCredential> credentials,
+      Function<String, List<ScramCredential>> credentials,
       Function<String, @Nullable ScramAccount> tokens,
       String ownNonce) {
     this.mechanism = mechanism;
@@ -57,11 +66,12 @@ public final class ScramServer implements ServerExchange {
     ScramMessage bare = ScramMessage.parse(first.group(2));
     String user = ScramMessage.unescape(bare.text('n'));
     String actsAs = first.group(1);
-    ScramAccount account = bare.isOfToken() ? tokens.apply(user) : accountOf(user);
-    if (account == null || account.credential().iterations() < ScramMechanism.MIN_ITERATIONS) {
+    ScramAccount account = accountOf(user, bare.isOfToken());
+    if (account == null
+        || account.credentials().getFirst().iterations() < ScramMechanism.MIN_ITERATIONS) {
       throw refused("there is no " + (bare.isOfToken() ? "token " : "user ") + user);
     }
-    ScramCredential credential = account.credential();
+    ScramCredential credential = account.credentials().getFirst();
     if (actsAs != null && !actsAs.isEmpty() && !ScramMessage.unescape(actsAs).equals(user)) {
       throw new LoginRefusedException(
           "Authentication failed: Client requested an authorization id that is different from"
@@ -72,15 +82,19 @@ public final class ScramServer implements ServerExchange {
         "r=%s,s=%s,i=%s" // %d would use the locale's digits
             .formatted(nonce, ScramMessage.base64(credential.salt()), credential.iterations());
     String header = first.group().substring(0, first.start(2));
-    started = new Started(user, account, header, nonce, bare.text() + "," + answer);
+    started =
+        new Started(user, bare.isOfToken(), account, header, nonce, bare.text() + "," + answer);
     return answer;
   }
 
-  private @Nullable ScramAccount accountOf(String user) {
-    ScramCredential credential = credentials.apply(user);
-    return credential == null
+  private @Nullable ScramAccount accountOf(String user, boolean isToken) {
+    if (isToken) {
+      return tokens.apply(user);
+    }
+    List<ScramCredential> known = credentials.apply(user);
+    return known.isEmpty()
         ? null
-        : new ScramAccount(credential, Principal.ofUser(user), OptionalLong.empty());
+        : new ScramAccount(known, Principal.ofUser(user), OptionalLong.empty());
   }
 
   /**
@@ -97,18 +111,32 @@ public final class ScramServer implements ServerExchange {
           "the last message of " + login.user() + " belongs to another authentication exchange");
     }
     String transcript = login.transcript() + "," + text.substring(0, proofAt);
-    ScramCredential credential = login.account().credential();
-    byte[] clientKey = mechanism.sign(credential.storedKey(), transcript);
     byte[] proof = last.bytes('p');
-    if (proof.length != clientKey.length) {
-      throw refused("the proof of " + login.user() + " is corrupt");
+    for (ScramCredential credential : login.account().credentials()) {
+      byte[] clientKey = mechanism.sign(credential.storedKey(), transcript);
+      if (proof.length != clientKey.length) {
+        throw refused("the proof of " + login.user() + " is corrupt");
+      }
+      ScramMechanism.xor(clientKey, proof);
+      if (MessageDigest.isEqual(mechanism.hash(clientKey), credential.storedKey())) {
+        principal = login.account().principal();
+        provedKey = credential.storedKey();
+        return "v=" + ScramMessage.base64(mechanism.sign(credential.serverKey(), transcript));
+      }
     }
-    ScramMechanism.xor(clientKey, proof);
-    if (!MessageDigest.isEqual(mechanism.hash(clientKey), credential.storedKey())) {
-      throw refused("the password of " + login.user() + " is wrong");
+    throw refused("the password of " + login.user() + " is wrong");
+  }
+
+  @Override
+  public Standing standing() {
+    Started login = Objects.requireNonNull(started);
+    ScramAccount now = accountOf(login.user(), login.isToken());
+    if (now == null) {
+      return Standing.DELETED;
     }
-    principal = login.account().principal();
-    return "v=" + ScramMessage.base64(mechanism.sign(credential.serverKey(), transcript));
+    return now.credentials().stream().anyMatch(it -> Arrays.equals(it.storedKey(), provedKey))
+        ? Standing.VALID
+        : Standing.CHANGED;
   }
 
   private LoginRefusedException refused(String reason) {

@@ -17,6 +17,18 @@ public interface ServerExchange {
   /** Who the client is; null until that is known. */
   @Nullable Principal principal();
 
+  /** What has become of the credential with which a client has logged in. */
+  enum Standing {
+    VALID,
+    CHANGED,
+    DELETED
+  }
+
+  /** Looks the credential up again. Only for a known client. */
+  default Standing standing() {
+    return Standing.VALID;
+  }
+
   /** When the credential ends, in milliseconds since 1970; empty for never. */
   default OptionalLong expiresAtMs() {
     return OptionalLong.empty();

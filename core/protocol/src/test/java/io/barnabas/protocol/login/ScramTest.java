@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.protocol.Principal;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import javax.security.auth.callback.Callback;
@@ -29,7 +30,10 @@ class ScramTest {
   private static ScramServer server(ScramMechanism mechanism) {
     ScramCredential credential = ScramCredential.of(mechanism, PASSWORD, SALT, 4096);
     return new ScramServer(
-        mechanism, user -> user.equals(USER) ? credential : null, _ -> null, "theServersNonce");
+        mechanism,
+        user -> user.equals(USER) ? List.of(credential) : List.of(),
+        _ -> null,
+        "theServersNonce");
   }
 
   private static org.apache.kafka.common.security.scram.internals.ScramMechanism official(
@@ -177,7 +181,8 @@ class ScramTest {
       ScramCredential.of(ScramMechanism.SCRAM_SHA_256, PASSWORD, SALT, 4096);
 
   private static ScramServer server0() {
-    return new ScramServer(ScramMechanism.SCRAM_SHA_256, _ -> KNOWN, _ -> null, "theServersNonce");
+    return new ScramServer(
+        ScramMechanism.SCRAM_SHA_256, _ -> List.of(KNOWN), _ -> null, "theServersNonce");
   }
 
   private static byte[] damaged(byte[] token, Random random) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -55,6 +56,11 @@ public final class TlsContext {
   /** Whether there is a certificate, without which there can be no listener. */
   public boolean canListen() {
     return !loaded.tls().certificates().isEmpty();
+  }
+
+  /** As {@link JdkTls#certificationPaths}, of the stores in use. */
+  public List<List<X509Certificate>> certificationPaths() {
+    return loaded.tls().certificationPaths();
   }
 
   /** The server's end of a new connection. */

@@ -52,10 +52,20 @@ public final class ClientCredentials {
     if (scram.isEmpty()) {
       return ignored -> CompletableFuture.completedStage(new PlainClient(user, password));
     }
-    ScramClient.Salting salting = remembering(scram.get(), password);
+    return scram(scram.get(), user, password, isToken);
+  }
+
+  /**
+   * The logins by SCRAM.
+   *
+   * @param isToken whether the name and the password are those of a delegation token
+   */
+  public static ClientLogins scram(
+      ScramMechanism mechanism, String user, String password, boolean isToken) {
+    ScramClient.Salting salting = remembering(mechanism, password);
     return ignored ->
         CompletableFuture.completedStage(
-            new ScramClient(scram.get(), user, salting, Nonces.next(), isToken));
+            new ScramClient(mechanism, user, salting, Nonces.next(), isToken));
   }
 
   /** Salting holds a shard up for milliseconds, and a server has the same salt each time. */

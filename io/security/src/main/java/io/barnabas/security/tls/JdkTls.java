@@ -6,7 +6,9 @@ import java.security.SecureRandom;
 import java.security.UnrecoverableKeyException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -161,6 +163,22 @@ public final class JdkTls {
   /** The certificate of each private key. */
   public List<X509Certificate> certificates() {
     return chains.stream().map(List::getFirst).toList();
+  }
+
+  /**
+   * The chain of each private key, and the CA that signed it if the trust store has that. Of a CA
+   * that is there twice, the later certificate counts.
+   */
+  public List<List<X509Certificate>> certificationPaths() {
+    return chains.stream()
+        .map(chain -> Stream.concat(chain.stream(), issuerOf(chain.getLast()).stream()).toList())
+        .toList();
+  }
+
+  private Optional<X509Certificate> issuerOf(X509Certificate certificate) {
+    return Stream.of(trustManager().getAcceptedIssuers())
+        .filter(it -> it.getSubjectX500Principal().equals(certificate.getIssuerX500Principal()))
+        .max(Comparator.comparing(X509Certificate::getNotAfter));
   }
 
   /** Whether the trust store accepts one of the other side's certificates. */

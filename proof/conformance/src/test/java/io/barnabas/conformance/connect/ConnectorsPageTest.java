@@ -100,10 +100,7 @@ class ConnectorsPageTest {
             .withConnect(Map.of("main", ConnectAddress.parse(connect))),
         Site.DIRECT,
         List.of(
-            new ClusterAddress(
-                "main",
-                servers,
-                () -> new ClientProperties(Map.of("bootstrap.servers", servers)))));
+            new ClusterAddress("main", servers, () -> servers, new ClientProperties(Map.of()))));
   }
 
   private static void awaitTask(ConsoleApi api, String state) {

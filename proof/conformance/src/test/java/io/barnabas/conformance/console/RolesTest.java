@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.group.Eventually;
+import io.barnabas.console.login.Administrator;
 import io.barnabas.console.web.Visitor;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -120,7 +121,9 @@ class RolesTest extends SecuredConsole {
           .containsExactly(Map.of("request_percentage", 12.5));
     }
     assertThat(admin.does("GET /api/audit").body())
-        .contains("set producer_byte_rate of client-id <default>, user ann");
+        .contains(
+            "set producer_byte_rate, request_percentage of client-id <default>, user ann",
+            "delete producer_byte_rate of client-id <default>, user ann");
   }
 
   @Test
@@ -213,7 +216,7 @@ class RolesTest extends SecuredConsole {
     """);
     assertThat(guest.does("GET /api/backup").body()).contains("\"points\":[]");
     assertThat(guest.asks("POST /api/password {'old':'','password':'my own now'}").body())
-        .contains("by an administrator");
+        .contains("the current password is wrong");
     assertThat(admin.does("GET /api/audit").body())
         .contains("DELETE TOPIC wages (the web console)");
   }
@@ -258,6 +261,36 @@ class RolesTest extends SecuredConsole {
                 "POST /api/topics null"))
         .extracting(line -> admin.asks(line).statusCode())
         .containsOnly(400);
+  }
+
+  @Test
+  void aPasswordFileIsNoSecondAdmin() throws IOException {
+    new Administrator(dataFolder().resolve(Administrator.FILE)).set("left behind");
+    assertThat(stranger.asks("POST /api/session {'user':'admin','password':'left behind'}").body())
+        .contains("is wrong");
+    assertThat(
+            stranger
+                .asks("POST /api/password {'old':'left behind','password':'my own now'}")
+                .body())
+        .contains("log in to change");
+  }
+
+  @Test
+  void wrongPasswordsLockOutNoOtherUser() {
+    newUser("typo", "GUEST");
+    for (int guess = 0; guess < 25; guess++) {
+      stranger.asks("POST /api/session {'user':'typo','password':'guess'}");
+    }
+    newUser("neighbour", "GUEST").does("GET /api/topics");
+  }
+
+  @Test
+  void eachChangeOfAUserHasItsLine() {
+    newUser("ines", "GUEST");
+    admin.does("POST /api/users/ines {'password':'a new password'}");
+    assertThat(admin.does("GET /api/audit?rows=20&kind=CHANGED&search=ines").body())
+        .contains("\"total\":3", "give user ines the role GUEST")
+        .containsPattern("set the password of ines.*set the password of ines");
   }
 
   @Test

@@ -108,6 +108,14 @@ abstract class SecuredConsole {
     return PropertiesText.parse(Files.readString(folder.resolve(file)), List.of());
   }
 
+  Path securityFolder() {
+    return folder.resolve("security");
+  }
+
+  Path dataFolder() {
+    return folder.resolve("data");
+  }
+
   String adminsPassword() throws IOException {
     return read("security/kcat.conf").get("sasl.password");
   }

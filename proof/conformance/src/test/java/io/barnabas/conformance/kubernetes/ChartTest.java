@@ -168,7 +168,7 @@ class ChartTest {
   @Test
   void superUsersMayBeLeftBlank() throws IOException {
     assertThat(output("template", NODES, "--set=auth.adminSecret=s,auth.superUsers=null"))
-        .contains("super.users=User:admin\n");
+        .contains("super.users=User:admin;User:barnabas-node\n");
   }
 
   @Test
@@ -268,5 +268,19 @@ class ChartTest {
     List<String> command = new ArrayList<>(List.of(helm.toString(), verb, CHART));
     command.addAll(List.of(options));
     return Command.run("", command);
+  }
+
+  @Test
+  void nodesHaveALoginOfTheirOwnWhoseSecretRestartsNoPod() throws IOException {
+    String secured = "--set=auth.adminSecret=s";
+    assertThat(output("template", secured))
+        .contains(
+            "kind: Secret",
+            "secretName: \"release-name-node-login\"",
+            "sasl.node.passwords.location");
+    assertThat(output("template", NODES, secured)).isEqualTo(output("template", NODES, secured));
+    assertThat(output("template", secured + ",auth.nodeSecret=own"))
+        .contains("secretName: \"own\"")
+        .doesNotContain("kind: Secret");
   }
 }

@@ -102,7 +102,7 @@ class ReleasedChartTest {
           for (String pattern : KEPT) {
             assertThat(found(pattern, decided))
                 .as(name)
-                .isSubsetOf(found(pattern, after.get(name)));
+                .isSubsetOf(found(pattern, after.get(name).replace(";User:barnabas-node", "")));
           }
           if (name.startsWith("StatefulSet")) {
             assertThat(found(IMMUTABLE, after.get(name)))

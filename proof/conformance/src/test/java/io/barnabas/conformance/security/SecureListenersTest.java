@@ -11,7 +11,9 @@ import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.HostDefaults;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.environment.text.UserProperties;
+import io.barnabas.network.tls.issue.Authority;
 import io.barnabas.network.tls.issue.Identity;
+import io.barnabas.security.tls.PemText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -20,6 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +145,7 @@ class SecureListenersTest {
         .hasSize(2)
         .allMatch(it -> it.protocol().isEncrypted() && it.protocol().hasLogin());
     assertThat(config().authorizer().orElseThrow().superUsers())
-        .containsOnly("User:ops", "User:admin", "User:CN=a\\,b");
+        .containsOnly("User:ops", "User:admin", "User:barnabas-node", "User:CN=a\\,b");
   }
 
   @Test
@@ -176,5 +180,65 @@ class SecureListenersTest {
     assertThat(secure("localhost")).isEqualTo(1);
     assertThat(said.toString(UTF_8)).contains("OUT has TLS already");
     assertThat(Files.readString(file())).isEqualTo(text);
+  }
+
+  @Test
+  void aClusterOnAnOpenZooKeeperIsNotCalledSecure() throws IOException {
+    String settings = "zookeeper.connect=localhost:2181\nlog.dirs=" + folder + "/data\n";
+    Files.writeString(file(), settings);
+
+    assertThat(secure("localhost")).isNotZero();
+
+    assertThat(said.toString(UTF_8))
+        .contains("can replace every password", "zookeeper.set.acl=true");
+    assertThat(file()).hasContent(settings);
+    assertThat(folder.resolve("security")).doesNotExist();
+  }
+
+  @Test
+  void aListenerWithALoginIsNeverKeptOpen() throws IOException {
+    Files.writeString(file(), twoListeners());
+    assertThat(secure("--keep-open")).isNotZero();
+    assertThat(secure("localhost")).isZero();
+    assertThat(secure("--keep-open")).isNotZero();
+    assertThat(config().sets("security.keep.open")).isFalse();
+  }
+
+  @Test
+  void nodesOfAnEarlierReleaseAgreeOnTheirOwnPassword() throws IOException {
+    Files.writeString(file(), "log.dirs=" + folder + "/data\n");
+    assertThat(secure("localhost")).isZero();
+    Path passwords = folder.resolve("security/node-passwords");
+    String ofAnotherNode = Files.readString(passwords);
+    Files.delete(passwords);
+    Files.writeString(
+        file(),
+        Files.readString(file())
+            .replaceAll("sasl.node.passwords.location=.*", "")
+            .replace(";User:barnabas-node", ""));
+
+    assertThat(secure()).isZero();
+
+    assertThat(passwords).hasContent(ofAnotherNode);
+    assertThat(UserProperties.read(file()))
+        .containsEntry("super.users", "User:admin;User:barnabas-node")
+        .containsKeys("sasl.node.passwords.location", "ssl.keystore.location");
+  }
+
+  @Test
+  void anAuthorityInItsLastYearIsRenewedWithItsKey() throws Exception {
+    Files.writeString(file(), "log.dirs=" + folder + "/data\n");
+    Identity old = Authority.create("CN=Old", Instant.now(), Duration.ofDays(20)).identity();
+    Files.createDirectory(folder.resolve("security"));
+    Files.writeString(folder.resolve("security/ca-key.pem"), old.keyPem());
+    Files.writeString(folder.resolve("security/ca.pem"), old.certificatePem());
+
+    assertThat(secure("localhost")).isZero();
+
+    X509Certificate renewed =
+        new PemText(Files.readString(folder.resolve("security/ca.pem"))).certificates().getFirst();
+    assertThat(renewed.getNotAfter().toInstant())
+        .isAfter(Instant.now().plus(Duration.ofDays(3000)));
+    assertThat(renewed.getPublicKey()).isEqualTo(old.certificate().getPublicKey());
   }
 }

@@ -50,7 +50,11 @@ class SecuredQuorumTest {
       Eventually.holds(() -> voters(admin) == 3, () -> voters(admin));
     }
     String guessing =
-        secure(3).replace("password=\"", "password=\"x")
+        secure(3)
+                .replace("password=\"", "password=\"x")
+                .replace(
+                    "security/node-passwords",
+                    Files.writeString(folder.resolve("guess"), "x").getFileName().toString())
             + "initial.broker.registration.timeout.ms=1";
     assertThatThrownBy(() -> start(guessing)).hasStackTraceContaining("or its password");
 

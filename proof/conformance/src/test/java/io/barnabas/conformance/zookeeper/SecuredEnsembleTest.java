@@ -8,6 +8,7 @@ import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.zookeeper.Admission;
+import io.barnabas.zookeeper.layout.ClusterZnodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,6 +59,15 @@ class SecuredEnsembleTest {
               "ssl.keyStore.password=secret",
               "ssl.clientAuth=none",
               "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider");
+      cluster
+          .ensemble()
+          .ask(
+              znodes -> {
+                // As a cluster has left them that ran without protection.
+                ClusterZnodes.prepare(znodes);
+                znodes.ensure("/config/users/ann", "{\"version\":1,\"config\":{}}");
+                return true;
+              });
       cluster.set("zookeeper.connect", "127.0.0.1:" + securePort + Ensemble.CHROOT);
       cluster.set("zookeeper.ssl.client.enable", "true");
       cluster.set("zookeeper.ssl.truststore.location", trusted.toString());
@@ -81,6 +91,8 @@ class SecuredEnsembleTest {
 
       assertThat(cluster.ensemble().text("/brokers/topics/orders")).contains("partitions");
       assertThatThrownBy(() -> cluster.ensemble().text("/config/users"))
+          .hasMessageContaining("NOAUTH");
+      assertThatThrownBy(() -> cluster.ensemble().text("/config/users/ann"))
           .hasMessageContaining("NOAUTH");
       assertThatThrownBy(() -> cluster.ensemble().ask(Admission::nextBrokerNumber))
           .hasMessageContaining("NOAUTH");

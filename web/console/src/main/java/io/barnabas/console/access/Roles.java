@@ -26,6 +26,12 @@ import org.jspecify.annotations.Nullable;
 final class Roles {
   private static final String EVERYBODY = Acl.EVERYBODY.toString();
 
+  /**
+   * Before a principal, marks its ACLs that it had before a role gave it the same. Nobody logs in
+   * under this type.
+   */
+  private static final String MANUAL = "Manual:";
+
   private final AclAdmin admin;
   private final Map<String, Set<Rule>> rules = new HashMap<>();
   private final Map<String, Set<Rule>> forSomeHosts = new HashMap<>();
@@ -63,27 +69,78 @@ final class Roles {
         .findFirst();
   }
 
+  /** The rules that a principal has only through a role. */
+  private Set<Rule> givenBy(Role role, String principal) {
+    return rulesOf(role).stream()
+        .filter(it -> held(principal).contains(it) && !held(MANUAL + principal).contains(it))
+        .collect(toSet());
+  }
+
+  private boolean holds(String principal, Role role) {
+    return held(principal).contains(role.badge());
+  }
+
+  private List<String> holdersOf(Role role) {
+    return principals().stream().filter(it -> holds(it, role)).toList();
+  }
+
   /** How many of its ACLs are not of its role. */
   long otherAcls(String principal) {
     return aclCounts.getOrDefault(principal, 0)
-        - roleOf(principal)
-            .map(role -> 1 + rulesOf(role).stream().filter(held(principal)::contains).count())
-            .orElse(0L);
+        - roleOf(principal).map(role -> 1L + givenBy(role, principal).size()).orElse(0L);
+  }
+
+  /** How many of those deny. */
+  long otherDenials(String principal) {
+    Set<Rule> ofRole = roleOf(principal).map(role -> givenBy(role, principal)).orElse(Set.of());
+    return Stream.concat(
+            held(principal).stream().filter(it -> !ofRole.contains(it)),
+            forSomeHosts.getOrDefault(principal, Set.of()).stream())
+        .filter(Rule::denies)
+        .count();
+  }
+
+  /** Whether a rule would be the first ACL on some resource. */
+  boolean coverNewResources(Set<Rule> added) {
+    List<Rule> stored =
+        Stream.of(rules, forSomeHosts)
+            .flatMap(it -> it.values().stream())
+            .flatMap(Set::stream)
+            .toList();
+    return added.stream().anyMatch(rule -> stored.stream().noneMatch(it -> it.spans(rule)));
   }
 
   /** Gives somebody a role instead of the one it has; null for none. */
   void assign(String principal, @Nullable Role wanted) {
     Set<Rule> kept = wanted == null ? Set.of() : rulesOf(wanted);
+    List<Role> old = Stream.of(Role.values()).filter(it -> holds(principal, it)).toList();
+    Set<Rule> manual = new HashSet<>(held(principal));
+    old.forEach(role -> manual.removeAll(givenBy(role, principal)));
+    Set<Rule> marked = kept.stream().filter(manual::contains).collect(toSet());
     if (wanted != null) {
       grant(wanted.principal(), kept);
+      grant(MANUAL + principal, marked);
       grant(principal, Set.of(wanted.badge()));
       grant(principal, kept);
     }
-    for (Role old : Role.values()) {
-      if (old != wanted && held(principal).contains(old.badge())) {
-        revoke(principal, withoutNeededDenials(rulesOf(old), ownAllowances(principal, kept)), kept);
-        revoke(principal, Set.of(old.badge()), Set.of());
+    for (Role role : old) {
+      if (role != wanted) {
+        Set<Rule> given = givenBy(role, principal);
+        revoke(principal, withoutNeededDenials(given, ownAllowances(principal, manual)), kept);
+        revoke(principal, Set.of(role.badge()), Set.of());
+        forgetIfUnused(role, principal);
       }
+    }
+    revoke(MANUAL + principal, held(MANUAL + principal), marked);
+  }
+
+  /**
+   * With allow.everyone.if.no.acl.found, even the ACLs of a role that nobody has close resources.
+   */
+  private void forgetIfUnused(Role role, String lastHolder) {
+    if (holdersOf(role).equals(List.of(lastHolder))
+        && held(role.principal()).equals(role.firstRules())) {
+      revoke(role.principal(), role.firstRules(), Set.of());
     }
   }
 
@@ -94,29 +151,34 @@ final class Roles {
         .collect(toSet());
   }
 
-  /**
-   * What allows a principal something besides its roles, of which a broken-off change leaves two.
-   */
-  private List<Rule> ownAllowances(String principal, Set<Rule> ofNewRole) {
-    Set<Rule> own = new HashSet<>(held(principal));
-    own.removeAll(ofNewRole);
-    Arrays.stream(Role.values())
-        .filter(role -> held(principal).contains(role.badge()))
-        .forEach(role -> own.removeAll(rulesOf(role)));
+  /** What allows a principal something besides its roles. */
+  private List<Rule> ownAllowances(String principal, Set<Rule> manual) {
+    Set<Rule> own = new HashSet<>(manual);
     own.addAll(held(EVERYBODY));
     Stream.of(principal, EVERYBODY)
         .forEach(it -> own.addAll(forSomeHosts.getOrDefault(it, Set.of())));
     return own.stream().filter(rule -> !rule.denies()).toList();
   }
 
-  /** Other denials than its role's stay: it may still get in by a certificate or a ticket. */
-  void remove(String principal) {
+  /**
+   * Deletes a principal's role and the ACLs that allow it something.
+   *
+   * @param withDenials false where it may still get in, by a certificate or a ticket
+   */
+  void remove(String principal, boolean withDenials) {
     assign(principal, null);
+    deleteAll(principal, Acl.ALLOW_ID);
+    if (withDenials) {
+      deleteAll(principal, Acl.DENY_ID);
+    }
+  }
+
+  private void deleteAll(String principal, byte permission) {
     admin.delete(
         List.of(
             new DeleteAclsFilter()
                 .principalFilter(principal)
-                .permissionType(Acl.ALLOW_ID)
+                .permissionType(permission)
                 .resourceTypeFilter(AclFilter.ANY)
                 .patternTypeFilter(AclFilter.ANY)
                 .operation(AclFilter.ANY)
@@ -124,16 +186,32 @@ final class Roles {
                 .hostFilter(null)));
   }
 
-  /** Changes a role for all who have it. */
-  void edit(Role role, Set<Rule> wanted) {
-    grant(role.principal(), wanted);
-    for (String principal : principals()) {
-      if (held(principal).contains(role.badge())) {
-        grant(principal, wanted);
-        revoke(principal, rulesOf(role), wanted);
-      }
+  /**
+   * Adds rules to a role and removes others, for all who have it. Their other ACLs stay as they
+   * are.
+   */
+  void edit(Role role, Set<Rule> added, Set<Rule> removed) {
+    Set<Rule> before = rulesOf(role);
+    for (String holder : holdersOf(role)) {
+      grant(
+          MANUAL + holder,
+          added.stream()
+              .filter(it -> !before.contains(it) && held(holder).contains(it))
+              .collect(toSet()));
     }
-    revoke(role.principal(), held(role.principal()), wanted);
+    grant(role.principal(), Stream.concat(before.stream(), added.stream()).collect(toSet()));
+    Set<Rule> dropped = removed.stream().filter(before::contains).collect(toSet());
+    for (String holder : holdersOf(role)) {
+      grant(holder, added);
+      revoke(holder, dropped, held(MANUAL + holder));
+    }
+    revoke(role.principal(), dropped, Set.of());
+    for (String holder : holdersOf(role)) {
+      revoke(
+          MANUAL + holder,
+          dropped.stream().filter(held(MANUAL + holder)::contains).collect(toSet()),
+          Set.of());
+    }
   }
 
   private Set<Rule> held(String principal) {

@@ -59,6 +59,22 @@ public record Rule(
     return type == other.type && (pattern().covers(other.name) || other.pattern().covers(name));
   }
 
+  /** Whether every resource of the other comes under this one. */
+  boolean spans(Rule other) {
+    boolean isOnAll = name.equals("*") && !prefixed;
+    return type == other.type
+        && (isOnAll
+            || (prefixed
+                ? other.name.startsWith(name)
+                : !other.prefixed && name.equals(other.name)));
+  }
+
+  /** For the audit log. */
+  String inWords() {
+    return "%s %s on %s %s%s"
+        .formatted(denies ? "DENY" : "ALLOW", operation, type, name, prefixed ? "*" : "");
+  }
+
   public AclCreation creation(String principal, String host) {
     return new AclCreation()
         .resourceType(type.id())

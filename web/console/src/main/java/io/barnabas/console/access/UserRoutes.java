@@ -1,5 +1,9 @@
 package io.barnabas.console.access;
 
+import static io.barnabas.console.access.UserChanges.GROUP;
+import static io.barnabas.console.access.UserChanges.USER;
+import static io.barnabas.console.access.UserChanges.principalOf;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
@@ -7,7 +11,6 @@ import io.barnabas.client.admin.AclAdmin;
 import io.barnabas.client.admin.ScramAdmin;
 import io.barnabas.config.acl.Operation;
 import io.barnabas.config.acl.ResourceType;
-import io.barnabas.config.acl.UserGroups;
 import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.web.Answer;
@@ -15,37 +18,48 @@ import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
+import io.barnabas.observability.status.Accounts;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.login.ScramMechanism;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers what the page of users and roles asks. */
 public final class UserRoutes {
-  private static final String USER = "User:";
-  private static final String GROUP = UserGroups.TYPE + ":";
-  private static final int MIN_PASSWORD_LENGTH = 8;
-
   private final Clients clients;
   private final Set<String> superUsers;
+  private final UserChanges changes;
 
-  public UserRoutes(Clients clients, Set<String> superUsers) {
+  /**
+   * The routes of one cluster.
+   *
+   * @param accounts empty for another cluster than the broker's
+   */
+  public UserRoutes(Clients clients, Optional<Accounts> accounts, ConnectedAccount connected) {
     this.clients = clients;
-    this.superUsers = superUsers;
+    this.superUsers = accounts.map(Accounts::superUsers).orElse(Set.of());
+    this.changes = new UserChanges(accounts, connected);
   }
 
   record User(
       String name, @Nullable Role role, boolean isSuper, boolean hasPassword, long otherAcls) {}
+
+  /**
+   * One user, with all that a removal would take.
+   *
+   * @param otherDenials how many of the other ACLs deny
+   * @param quotas how many entities with this user have quotas
+   */
+  record Details(@JsonUnwrapped User user, long otherDenials, int quotas) {}
 
   /**
    * What the page shows; nothing where there is no authorizer.
@@ -57,40 +71,31 @@ public final class UserRoutes {
       Map<Role, Set<Rule>> roles,
       Map<ResourceType, List<Operation>> operations) {}
 
-  /**
-   * What a user is to have.
-   *
-   * @param password null or empty to leave it as it is
-   */
-  record Wish(@Nullable Role role, @Nullable String password) {}
-
   /** Adds the routes. */
-  public void addTo(Routes routes, AuditedRoutes changes) {
+  public void addTo(Routes routes, AuditedRoutes audited) {
     routes.get("/api/users", this::list);
     routes.get("/api/users/{user}", this::one);
-    changes.change(
-        "POST",
-        "/api/users/{user}",
-        UserRoutes::inWords,
-        request -> change(request, UserRoutes::put));
-    changes.change(
-        "DELETE",
-        "/api/users/{user}",
-        "remove user {user}",
-        request -> change(request, UserRoutes::remove));
-    changes.change(
-        "POST",
-        "/api/roles/{role}",
-        "change role {role}",
-        request -> change(request, UserRoutes::edit));
+    audited.changeInSteps(
+        "POST", "/api/users/{user}", (request, steps) -> change(request, steps, changes::put));
+    audited.changeInSteps(
+        "DELETE", "/api/users/{user}", (request, steps) -> change(request, steps, changes::remove));
+    audited.changeInSteps(
+        "POST", "/api/roles/{role}", (request, steps) -> change(request, steps, changes::editRole));
   }
 
-  /** A page of the users, with the number of users that have each role. */
+  /**
+   * A page of the users, with the number of users that have each role.
+   *
+   * @param isOpenByDefault whether resources without an ACL may be open to everybody
+   * @param closing the roles that would then be the first ACL on some
+   */
   record Paged(
       @JsonUnwrapped Paging.Page<User> users,
       Map<Role, Set<Rule>> roles,
       Map<Role, Long> holders,
-      Map<ResourceType, List<Operation>> operations) {}
+      Map<ResourceType, List<Operation>> operations,
+      boolean isOpenByDefault,
+      List<Role> closing) {}
 
   private Answer list(Request request) {
     Page all = clients.ask(this::page);
@@ -104,6 +109,7 @@ public final class UserRoutes {
         .map(User::role)
         .filter(Objects::nonNull)
         .forEach(role -> holders.merge(role, 1L, Long::sum));
+    boolean isOpen = !all.roles().isEmpty() && clients.ask(UserChanges::mayBeOpenByDefault);
     Function<User, String> role = it -> Objects.toString(it.role(), "");
     return Answer.json(
         new Paged(
@@ -114,12 +120,31 @@ public final class UserRoutes {
                     "name", Comparator.comparing(User::name), "role", Comparator.comparing(role))),
             all.roles(),
             holders,
-            all.operations()));
+            all.operations(),
+            isOpen,
+            isOpen ? clients.ask(UserRoutes::closingRoles) : List.of()));
+  }
+
+  private static List<Role> closingRoles(Cluster cluster) {
+    Roles roles = new Roles(new AclAdmin(cluster));
+    return Stream.of(Role.values())
+        .filter(it -> roles.coverNewResources(roles.rulesOf(it)))
+        .toList();
   }
 
   /** A list with the user, or an empty one. */
   private Answer one(Request request) {
-    return Answer.json(named(request.name("user")));
+    return Answer.json(
+        named(request.name("user")).stream()
+            .map(it -> clients.ask(cluster -> details(cluster, it)))
+            .toList());
+  }
+
+  private static Details details(Cluster cluster, User user) {
+    return new Details(
+        user,
+        new Roles(new AclAdmin(cluster)).otherDenials(principalOf(user.name())),
+        UserChanges.quotasOf(cluster, user.name()).size());
   }
 
   private List<User> named(String name) {
@@ -160,83 +185,24 @@ public final class UserRoutes {
         .toList();
   }
 
-  private synchronized Answer change(Request request, BiConsumer<Cluster, Request> change) {
-    if (request.flag("create") && !named(request.names().getOrDefault("user", "")).isEmpty()) {
+  private interface Change {
+    void make(Cluster cluster, Request request, AuditedRoutes.Steps steps);
+  }
+
+  private synchronized Answer change(Request request, AuditedRoutes.Steps steps, Change change) {
+    String name = request.names().getOrDefault("user", "");
+    if (request.flag("create") && !named(name).isEmpty()) {
       throw new BadRequestException(
-          "the user %s exists already, and was not changed".formatted(request.name("user")));
+          "the user %s exists already, and was not changed".formatted(name));
     }
-    if (superUsers.contains(principalOf(request.names().getOrDefault("user", "")))) {
+    if (request.flag("edit") && named(name).isEmpty()) {
+      throw new BadRequestException("the user %s was removed meanwhile".formatted(name));
+    }
+    if (superUsers.contains(principalOf(name))) {
       throw new BadRequestException(
-          "brokers may log in as this super user; change it in their settings");
+          "super.users in the brokers' settings names this user, who can change their own password");
     }
-    clients.run(cluster -> change.accept(cluster, request));
+    clients.run(cluster -> change.make(cluster, request, steps));
     return Answer.done();
-  }
-
-  private static String inWords(Request request) {
-    Wish wish = request.body(Wish.class);
-    return "give user %s the role %s%s"
-        .formatted(
-            request.name("user"),
-            Objects.toString(wish.role(), "none"),
-            passwordIn(wish).isEmpty() ? "" : " and a password");
-  }
-
-  private static String passwordIn(Wish wish) {
-    return Objects.requireNonNullElse(wish.password(), "");
-  }
-
-  private static void put(Cluster cluster, Request request) {
-    Wish wish = request.body(Wish.class);
-    // First, so that nothing changes where the cluster keeps no ACLs.
-    Roles roles = new Roles(new AclAdmin(cluster));
-    String password = passwordIn(wish);
-    if (!password.isEmpty()) {
-      if (request.name("user").startsWith(GROUP)) {
-        throw new BadRequestException(
-            "a group has no password: its members log in at the identity provider");
-      }
-      if (password.length() < MIN_PASSWORD_LENGTH) {
-        throw new BadRequestException(
-            "a password has at least " + MIN_PASSWORD_LENGTH + " characters");
-      }
-      for (ScramMechanism mechanism : ScramMechanism.values()) {
-        new ScramAdmin(cluster)
-            .put(request.name("user"), mechanism, password, ScramMechanism.MIN_ITERATIONS);
-      }
-    }
-    roles.assign(principalOf(request.name("user")), wish.role());
-  }
-
-  private static void remove(Cluster cluster, Request request) {
-    String user = request.name("user");
-    new Roles(new AclAdmin(cluster)).remove(principalOf(user));
-    for (ScramMechanism mechanism : ScramMechanism.values()) {
-      try {
-        new ScramAdmin(cluster).delete(user, mechanism);
-      } catch (ServerErrorException e) {
-        if (e.code() != ErrorCode.RESOURCE_NOT_FOUND) {
-          throw e;
-        }
-      }
-    }
-  }
-
-  private static void edit(Cluster cluster, Request request) {
-    Role role =
-        Stream.of(Role.values())
-            .filter(it -> it.name().equals(request.name("role")))
-            .findFirst()
-            .orElseThrow(() -> new BadRequestException("there is no role " + request.name("role")));
-    Set<Rule> rules = Set.copyOf(List.of(request.body(Rule[].class)));
-    if (rules.stream().allMatch(Rule::denies)) {
-      throw new BadRequestException("a role has at least one rule that allows");
-    }
-    new Roles(new AclAdmin(cluster)).edit(role, rules);
-  }
-
-  /** A group is named with its type, and a user without. */
-  private static String principalOf(String name) {
-    return name.startsWith(GROUP) ? name : USER + name;
   }
 }

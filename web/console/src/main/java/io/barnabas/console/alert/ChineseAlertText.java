@@ -29,6 +29,8 @@ final class ChineseAlertText {
       case LOG_LINES_DROPPED -> "此节点丢弃了 %2$,d 行日志或审计日志：磁盘已满、故障或过慢。";
       case CONTROLLER_DOWN -> "Controller %1$s 已宕机：未从活跃的 Controller 拉取元数据。";
       case DISK_FILLS -> "磁盘空间不足：日志目录 %1$s 仅剩 %2$d%%。";
+      case CERTIFICATE_EXPIRING -> "此节点的证书 %1$s 将在 %3$s后过期（%4$s）。";
+      case CERTIFICATE_EXPIRED -> "此节点的证书 %1$s 已于 %4$s 过期，客户端无法连接。";
       case DISK_SLOW -> "磁盘缓慢：日志目录 %1$s 的刷盘耗时达 200 毫秒以上。";
       case SCHEDULE_BLOCKED -> "定时主题 %1$s 的到期记录无法投递：%4$s";
       case REMOTE_STORAGE -> "此 Broker 的远程存储出错：%4$s";
@@ -76,6 +78,7 @@ final class ChineseAlertText {
           case LOG_LINES_DROPPED -> "此节点不再丢弃日志或审计日志。";
           case CONTROLLER_DOWN -> "Controller %1$s 不再处于宕机状态。";
           case DISK_FILLS -> "日志目录 %1$s 空间充足。";
+          case CERTIFICATE_EXPIRING, CERTIFICATE_EXPIRED -> "证书 %1$s 已更换。";
           case DISK_SLOW -> "日志目录 %1$s 的刷盘速度已恢复。";
           case SCHEDULE_BLOCKED -> "定时主题 %1$s 在此 Broker 上已没有受阻的记录。";
           case REMOTE_STORAGE ->

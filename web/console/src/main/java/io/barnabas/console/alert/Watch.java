@@ -166,6 +166,7 @@ public final class Watch implements AutoCloseable {
       alerting.reportOfGroups(
           queueCheck.add(broker.shares().partitions()), queueCheck::checks, queueCheck::topicsOf);
       alerting.report(LimitCheck.findings(broker.limitUsage()), LimitCheck::checks);
+      alerting.report(CertificateCheck.findings(broker.certificates()), CertificateCheck::checks);
       alerting.report(diskLimitCheck.add(broker.diskUsage()), DiskLimitCheck::checks);
       alerting.report(MirrorCheck.findings(broker.mirrors()), MirrorCheck::checks);
       alerting.report(

@@ -7,8 +7,15 @@ import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.observability.status.AuditEvent;
 import io.barnabas.protocol.ErrorCode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Adds routes that change something. What was changed, and by whom, is noted in the audit log. */
 public final class AuditedRoutes {
@@ -53,6 +60,51 @@ public final class AuditedRoutes {
             throw e;
           }
         });
+  }
+
+  /** Runs the parts of one change. */
+  public interface Steps {
+    void run(String what, Runnable step);
+  }
+
+  /**
+   * Adds a route whose change has several parts, each with its own line. A part takes several
+   * requests, so any failure may leave some of it done.
+   */
+  public void changeInSteps(
+      String method, String pattern, BiFunction<Request, Steps, Answer> handler) {
+    routes.add(
+        method,
+        pattern,
+        request ->
+            handler.apply(
+                request,
+                (what, step) -> {
+                  try {
+                    step.run();
+                  } catch (ClientException e) {
+                    note(request, what, ", unconfirmed");
+                    throw e;
+                  }
+                  note(request, what, "");
+                }));
+  }
+
+  /**
+   * Words a change of settings, as "set a, b and delete c".
+   *
+   * @param values null for a setting that is deleted
+   */
+  public static String inWords(Map<String, ? extends @Nullable Object> values) {
+    Map<String, List<String>> names = new TreeMap<>(Comparator.reverseOrder());
+    values.forEach(
+        (name, value) ->
+            names
+                .computeIfAbsent(value == null ? "delete" : "set", _ -> new ArrayList<>())
+                .add(name));
+    return names.entrySet().stream()
+        .map(it -> it.getKey() + " " + String.join(", ", it.getValue()))
+        .collect(Collectors.joining(" and "));
   }
 
   private static boolean mayBeApplied(ClientException failure) {

@@ -144,9 +144,9 @@ public final class ConnectRoutes {
   }
 
   private String inWords(Request request) {
-    return "set %s of connector %s"
+    return "%s of connector %s"
         .formatted(
-            String.join(", ", request.body(ConnectorConfig.Changes.class).values().keySet()),
+            AuditedRoutes.inWords(request.body(ConnectorConfig.Changes.class).values()),
             request.name("connector"));
   }
 

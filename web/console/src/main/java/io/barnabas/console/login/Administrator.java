@@ -16,15 +16,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * The one account that needs no user of the broker. Its password is kept in a file, as a hash; who
- * has forgotten it deletes the file.
+ * The account {@code admin} of a console whose cluster has no user of that name. Its password is
+ * kept in a file, as a hash; who has forgotten it deletes the file.
  */
 public final class Administrator implements Accounts {
   /** In the first log directory. */
   public static final String FILE = "console.password";
 
   static final String NAME = "admin";
-  private static final int MIN_LENGTH = 8;
   private static final FileAttribute<Set<PosixFilePermission>> ONLY_OWNER =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
@@ -73,9 +72,7 @@ public final class Administrator implements Accounts {
    * @throws BadRequestException if it is too short
    */
   public void set(String password) throws IOException {
-    if (password.length() < MIN_LENGTH) {
-      throw new BadRequestException("a password has at least " + MIN_LENGTH + " characters");
-    }
+    Passwords.requireLength(password);
     Path written = file.resolveSibling(file.getFileName() + ".new");
     Files.deleteIfExists(written);
     if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {

@@ -5,6 +5,7 @@ import static io.barnabas.config.acl.ResourceType.CLUSTER;
 import static io.barnabas.config.acl.ResourceType.CLUSTER_NAME;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.barnabas.client.ClientException;
 import io.barnabas.console.audit.AuditSink;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
@@ -19,9 +20,9 @@ import io.barnabas.observability.status.AuditEvent;
 import io.barnabas.observability.status.Permit;
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,8 @@ public final class Logins implements Entrance {
   private static final String SOMEBODY_HERE = "localhost";
 
   private static final String CONSOLE = "the web console";
+  private static final long POLL_NS = 20_000_000;
+  private static final int MAX_POLLS = 250;
 
   private final Administrator administrator;
   private final Accounts users;
@@ -42,12 +45,36 @@ public final class Logins implements Entrance {
   private final PasswordCheck<User> passwords;
   private final AuditSink audit;
   private final LoginConfig config;
+  private final Shown shown;
+
+  /** The clusters behind the console. */
+  public interface Shown {
+    /** For a port that serves no pages. */
+    Shown NOTHING =
+        new Shown() {
+          @Override
+          public boolean needsCredentials() {
+            return false;
+          }
+
+          @Override
+          public void setPassword(String user, String password) {
+            throw new BadRequestException("there is no cluster that could store the password");
+          }
+        };
+
+    /** Whether the console logs in at a cluster, a registry or Connect, for whoever visits it. */
+    boolean needsCredentials();
+
+    /** Changes the password of a user of the broker's own cluster. */
+    void setPassword(String user, String password);
+  }
 
   /**
    * @param users who get in besides the administrator
    */
   public Logins(Administrator administrator, Accounts users, InstantSource clock, AuditSink audit) {
-    this(administrator, users, clock, audit, LoginConfig.DEFAULT);
+    this(administrator, users, clock, audit, LoginConfig.DEFAULT, Shown.NOTHING);
   }
 
   public Logins(
@@ -55,7 +82,9 @@ public final class Logins implements Entrance {
       Accounts users,
       InstantSource clock,
       AuditSink audit,
-      LoginConfig config) {
+      LoginConfig config,
+      Shown shown) {
+    this.shown = shown;
     this.config = config;
     this.administrator = administrator;
     this.users = users;
@@ -69,11 +98,13 @@ public final class Logins implements Entrance {
    *
    * @param name null who has to log in
    * @param hasPassword whether there is one; without, it has to be set on this machine
+   * @param ownsPassword whether the visitor may change a password of their own, or set the first
    */
   record State(
       @Nullable String name,
       boolean hasPassword,
       boolean isAdministrator,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ownsPassword,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hasSignOn) {}
 
   record Login(String user, String password) {}
@@ -95,15 +126,10 @@ public final class Logins implements Entrance {
                     nameOf(request.visitor()),
                     hasPasswords(),
                     permitOf(request.visitor()).isOfAdministrator(),
+                    ownsPassword(request.visitor()),
                     config.signOn().isPresent())));
     routes.add("POST", "/api/session", this::logIn);
-    routes.add(
-        "DELETE",
-        "/api/session",
-        request -> {
-          sessions.close(request.visitor().session());
-          return new Answer.Session("");
-        });
+    routes.add("DELETE", "/api/session", this::logOut);
     routes.add("POST", "/api/password", this::setPassword);
     if (config.signOn().isPresent()) {
       new SignOn(config.signOn().get(), config.publicUrl(), users, sessions, audit).addTo(routes);
@@ -113,18 +139,18 @@ public final class Logins implements Entrance {
   @Override
   public @Nullable String nameOf(Visitor visitor) {
     if (isOpen()) {
-      return isTrusted(visitor) ? SOMEBODY_HERE : null;
+      return needsNoLogin(visitor) ? SOMEBODY_HERE : null;
     }
-    User user = sessions.user(visitor.session());
+    User user = userOf(visitor);
     return user == null ? null : user.name();
   }
 
   @Override
   public Permit permitOf(Visitor visitor) {
     if (isOpen()) {
-      return isTrusted(visitor) ? Permit.EVERYTHING : Permit.NOTHING;
+      return needsNoLogin(visitor) ? Permit.EVERYTHING : Permit.NOTHING;
     }
-    User user = sessions.user(visitor.session());
+    User user = userOf(visitor);
     return user == null ? Permit.NOTHING : user.permitAt(visitor);
   }
 
@@ -155,7 +181,7 @@ public final class Logins implements Entrance {
     User user =
         Credentials.parse(visitor.authorization()) instanceof Credentials.Basic login && !isOpen()
             ? admit(visitor, login.user(), login.password())
-            : sessions.user(visitor.session());
+            : userOf(visitor);
     if (user != null) {
       Permit permit = user.permitAt(visitor);
       return permit.allows(DESCRIBE, CLUSTER, CLUSTER_NAME) ? permit : null;
@@ -173,8 +199,44 @@ public final class Logins implements Entrance {
     return visitor.isHere() && !users.hasAuthentication();
   }
 
+  private boolean needsNoLogin(Visitor visitor) {
+    return isOpen() && isTrusted(visitor) && !shown.needsCredentials();
+  }
+
+  /** Each name has one account. The cluster's user {@code admin} replaces the console's. */
+  private Accounts accountsOf(String name) {
+    return name.equals(Administrator.NAME)
+            && !administrator.isEmpty()
+            && !users.hasPasswordUser(name)
+        ? administrator
+        : users;
+  }
+
+  private @Nullable User userOf(Visitor visitor) {
+    User user = sessions.user(visitor.session());
+    boolean isReplaced =
+        user != null
+            && user.accounts() instanceof Administrator
+            && !(accountsOf(user.name()) instanceof Administrator);
+    return isReplaced ? null : user;
+  }
+
+  private boolean ownsPassword(Visitor visitor) {
+    User user = userOf(visitor);
+    return user == null ? needsNoLogin(visitor) : whyPasswordIsFixed(user).isEmpty();
+  }
+
+  private Optional<String> whyPasswordIsFixed(User user) {
+    if (user.accounts() instanceof Administrator) {
+      return Optional.empty();
+    }
+    return users.mayManage(user.name())
+        ? user.accounts().whyPasswordIsFixed(user.name())
+        : Optional.of(user.name() + " is managed outside the console (console.users.pattern)");
+  }
+
   /** Whether nobody could log in. */
-  private boolean isOpen() {
+  public boolean isOpen() {
     return !hasPasswords() && config.signOn().isEmpty();
   }
 
@@ -189,10 +251,19 @@ public final class Logins implements Entrance {
     return new Answer.Session(sessions.open(user));
   }
 
+  private Answer logOut(Request request) {
+    User user = userOf(request.visitor());
+    if (user != null) {
+      audit.note(AuditEvent.Kind.LOGGED_OUT, user.name(), request.visitor().address(), CONSOLE);
+    }
+    sessions.close(request.visitor().session());
+    return new Answer.Session("");
+  }
+
   private User admit(Visitor visitor, String name, String password) {
     User user =
-        check(
-            visitor, Objects.requireNonNullElse(name, ""), password, List.of(users, administrator));
+        check(visitor, Objects.requireNonNullElse(name, ""), password)
+            .orElseThrow(() -> new BadRequestException("the name or the password is wrong"));
     if (!user.permitAt(visitor).allows(DESCRIBE, CLUSTER, CLUSTER_NAME)) {
       audit.note(AuditEvent.Kind.REFUSED, name, visitor.address(), CONSOLE);
       throw new BadRequestException(
@@ -201,44 +272,87 @@ public final class Logins implements Entrance {
     return user;
   }
 
-  private User check(Visitor visitor, String name, String given, List<Accounts> accounts) {
+  /** Failures count by user and address: behind a proxy or a NAT, all users have one address. */
+  private Optional<User> check(Visitor visitor, String name, String given) {
     String password = Objects.requireNonNullElse(given, "");
-    List<User> candidates = accounts.stream().map(known -> new User(name, known)).toList();
-    Supplier<Optional<User>> login =
-        () -> candidates.stream().flatMap(it -> it.logIn(password, visitor).stream()).findFirst();
+    String client = visitor.address() + " " + name;
+    User claimed = new User(name, accountsOf(name));
+    Supplier<Optional<User>> login = () -> claimed.logIn(password, visitor);
     PasswordCheck.Verdict<User> verdict =
         users.hasPlugins()
-            ? passwords.checkAnew(visitor.address(), login)
-            : passwords.check(visitor.address(), password, candidates, login);
-    if (verdict.user().isPresent()) {
-      return verdict.user().get();
-    }
+            ? passwords.checkAnew(client, login)
+            : passwords.check(client, password, claimed, login);
     if (verdict.result() == PasswordCheck.Result.THROTTLED) {
       throw new BadRequestException("there were too many wrong passwords; try again in a minute");
     }
-    audit.note(AuditEvent.Kind.NOT_LOGGED_IN, name, visitor.address(), CONSOLE);
-    throw new BadRequestException("the name or the password is wrong");
+    if (verdict.user().isEmpty()) {
+      audit.note(AuditEvent.Kind.NOT_LOGGED_IN, name, visitor.address(), CONSOLE);
+    }
+    return verdict.user();
   }
 
-  /** Whoever changes it knows the old one, or is here where there is none yet. */
+  /**
+   * Changes the visitor's own password. {@code barnabas password} has no session, and means admin.
+   */
   private Answer setPassword(Request request) throws IOException {
     Change change = request.body(Change.class);
-    if (administrator.isEmpty()) {
-      if (!request.visitor().isHere() || !request.permit().isOfAdministrator()) {
-        throw new BadRequestException(
-            "the first password is set on the broker's own machine, by an administrator."
-                + " Behind a proxy, or where clients authenticate: bin/barnabas password --log-dir DIR");
-      }
+    String password = Objects.requireNonNullElse(change.password(), "");
+    Visitor visitor = request.visitor();
+    User known = userOf(visitor);
+    String name = known == null ? Administrator.NAME : known.name();
+    if (needsNoLogin(visitor)) {
+      administrator.set(password);
+    } else if (known != null) {
+      replacePassword(known, change.old(), password, visitor);
+    } else if (accountsOf(name) instanceof Administrator) {
+      replacePassword(new User(name, administrator), change.old(), password, visitor);
     } else {
-      check(request.visitor(), Administrator.NAME, change.old(), List.of(administrator));
+      throw new BadRequestException(
+          hasPasswords()
+              ? "log in to change your password"
+              : "the first password is set on the broker's own machine. Behind a proxy, where clients"
+                  + " authenticate, or if the console holds credentials: bin/barnabas password --log-dir DIR");
     }
-    administrator.set(Objects.requireNonNullElse(change.password(), ""));
-    audit.note(
-        AuditEvent.Kind.CHANGED,
-        Administrator.NAME,
-        request.visitor().address(),
-        "set the password of the web console");
-    sessions.closeAll();
-    return new Answer.Session(sessions.open(new User(Administrator.NAME, administrator)));
+    audit.note(AuditEvent.Kind.CHANGED, name, visitor.address(), "set the password of " + name);
+    return new Answer.Session(awaitLogin(name, password, visitor).map(sessions::open).orElse(""));
+  }
+
+  private void replacePassword(User user, String old, String password, Visitor visitor)
+      throws IOException {
+    Optional<String> refusal = whyPasswordIsFixed(user);
+    if (refusal.isPresent()) {
+      throw new BadRequestException(refusal.get());
+    }
+    if (check(visitor, user.name(), old).isEmpty()) {
+      throw new BadRequestException("the current password is wrong");
+    }
+    if (user.accounts() instanceof Administrator) {
+      administrator.set(password);
+      return;
+    }
+    try {
+      shown.setPassword(user.name(), password);
+    } catch (ClientException e) {
+      String what = "set the password of " + user.name() + ", unconfirmed";
+      audit.note(AuditEvent.Kind.CHANGED, user.name(), visitor.address(), what);
+      throw e;
+    }
+  }
+
+  /**
+   * The controller has the new password before this node does. All other sessions end with the old.
+   */
+  private Optional<User> awaitLogin(String name, String password, Visitor visitor) {
+    if (accountsOf(name) instanceof Administrator) {
+      return Optional.of(new User(name, administrator));
+    }
+    for (int poll = 0; poll < MAX_POLLS; poll++) {
+      Optional<User> user = new User(name, accountsOf(name)).logIn(password, visitor);
+      if (user.isPresent()) {
+        return user;
+      }
+      LockSupport.parkNanos(POLL_NS);
+    }
+    return Optional.empty();
   }
 }

@@ -54,8 +54,4 @@ final class Sessions {
   synchronized void close(String token) {
     sessions.remove(token);
   }
-
-  synchronized void closeAll() {
-    sessions.clear();
-  }
 }

@@ -6,8 +6,7 @@ import io.barnabas.observability.status.Permit;
 import java.util.Optional;
 
 /**
- * Names somebody who has logged in. The console's own administrator and a user of the broker may
- * have the same name.
+ * Names somebody who has logged in.
  *
  * @param accounts that knew the password
  * @param stamp of the password at that time

@@ -3,6 +3,7 @@ package io.barnabas.console.operations;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.admin.QuotaAdmin;
+import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Paging;
 import io.barnabas.protocol.message.AlterClientQuotasRequest;
@@ -81,7 +82,7 @@ record ClientQuota(
 
   /** Describes the change for the audit log. */
   String inWords() {
-    return "set %s of %s".formatted(String.join(", ", values.keySet()), entityInWords());
+    return AuditedRoutes.inWords(values) + " of " + entityInWords();
   }
 
   private String entityInWords() {

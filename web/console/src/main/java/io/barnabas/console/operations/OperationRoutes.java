@@ -94,9 +94,9 @@ public final class OperationRoutes {
 
   private static String settingsInWords(Request request) {
     BrokerSettings.Changes changes = request.body(BrokerSettings.Changes.class);
-    return "set %s of %s"
+    return "%s of %s"
         .formatted(
-            String.join(", ", changes.values().keySet()),
+            AuditedRoutes.inWords(changes.values()),
             changes.isClusterWide() ? "all brokers" : "broker " + idIn(request, "broker"));
   }
 

@@ -64,8 +64,7 @@ public record AddedCluster(String name, String servers, String settings) {
     }
     var _ = registry();
     values.remove(REGISTRY);
-    values.put("bootstrap.servers", servers);
-    return new ClusterAddress(name, servers, () -> new ClientProperties(values));
+    return new ClusterAddress(name, servers, () -> servers, new ClientProperties(values));
   }
 
   /**

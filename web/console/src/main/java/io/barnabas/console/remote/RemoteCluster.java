@@ -55,7 +55,7 @@ public final class RemoteCluster implements ObservedCluster, AutoCloseable {
 
   @Override
   public Cluster connect() {
-    ClientProperties settings = IMPATIENT.overriddenBy(address.settings().get().values());
+    ClientProperties settings = IMPATIENT.overriddenBy(address.settings().values());
     ClientConfig config = ClientConfig.from(settings, "barnabas-console");
     Cluster cluster = new Cluster(config, ClientLoop.start(config, ConsoleMemory.RESPONSE_BYTES));
     cluster.brokers().connections().configure(settings);

@@ -134,12 +134,13 @@ const Shell = () => {
           <button class="button toggle" aria-expanded=${isMenuOpen} onClick=${() => setMenuOpen(!isMenuOpen)}><${Icon} name="menu" />${t('Menu')}</button></div>
         ${hasCluster() ? html`<${ClusterMenu} current=${found} />` : html`<${Menu} sections=${sections} current=${found} />`}
         <div class="foot">
+          ${(session.value.hasPassword || session.value.hasSignOn) && html`<div class="visitor" title=${session.value.name}>${t('Logged in as {name}', { name: session.value.name })}</div>`}
           <div class="row">
             <button class="button quiet" onClick=${toggleTheme} title=${t('Toggle theme')} aria-label=${t('Toggle theme')}><${Icon} name="theme" /></button>
             <button class="button quiet" onClick=${toggleLanguage}>${language === 'zh' ? 'English' : '中文'}</button>
           </div>
           <div class="row">
-            ${session.value.isAdministrator && html`<button class="button quiet" onClick=${() => setSetsPassword(true)}>${t('Password…')}</button>`}
+            ${session.value.ownsPassword && html`<button class="button quiet" onClick=${() => setSetsPassword(true)}>${t('Password…')}</button>`}
             ${(session.value.hasPassword || session.value.hasSignOn) && html`<button class="button quiet" onClick=${logOut}>${t('Log out')}</button>`}
           </div>
         </div>

@@ -26,12 +26,14 @@ final class Authenticator {
   private final InstantSource clock;
   private final PasswordCheck<Login> passwords;
   private final CertificateNames names;
+  private final boolean isKeptOpen;
 
   Authenticator(String server, HttpEndpoint endpoint, ListenerAccess access, InstantSource clock) {
     this.server = server;
     this.endpoint = endpoint;
     this.access = access;
     this.clock = clock;
+    isKeptOpen = endpoint.isKeptOpen(access.config());
     passwords = new PasswordCheck<>(clock);
     String rules =
         endpoint.listener().protocol().hasLogin() || !endpoint.listener().protocol().isEncrypted()
@@ -51,7 +53,14 @@ final class Authenticator {
     }
     Optional<PluginLogins> plugins = access.pluginLogins(address, exchange.tlsSession());
     if (endpoint.listener().protocol().hasLogin()) {
-      return byHeader(address, exchange.head().header("Authorization"), plugins);
+      String header = exchange.head().header("Authorization");
+      if (isKeptOpen
+          && exchange.tlsSession().isEmpty()
+          && (header.isEmpty() || endpoint.hasTls())) {
+        access.noteOpenClient(address, server);
+        return caller(Principal.ANONYMOUS.name(), address, () -> true);
+      }
+      return byHeader(address, header, plugins);
     }
     if (plugins.isPresent()) {
       return loggedIn(caller(plugins.get().byConnection(), address, () -> true));

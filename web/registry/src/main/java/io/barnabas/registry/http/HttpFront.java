@@ -52,7 +52,7 @@ public final class HttpFront implements AutoCloseable {
             endpoint.prefix() + ".port",
             endpoint.host(),
             endpoint.port(),
-            tls.map(it -> new HttpServer.Tls(it, true)));
+            tls.map(it -> new HttpServer.Tls(it, true, endpoint.isKeptOpen(started))));
   }
 
   private TlsContext loadTls() {

@@ -144,14 +144,15 @@ final class ProxySchemas {
       return schema.id().getAsInt();
     }
     try {
-      int id =
+      var registered =
           parts()
               .registry()
               .registrations()
-              .register(state -> target(caller, state, subject), Submission.of(schema.text()))
-              .version()
-              .id();
-      caller.audit(Kind.CHANGED, "register schema %d under %s".formatted(id, subject));
+              .register(state -> target(caller, state, subject), Submission.of(schema.text()));
+      int id = registered.version().id();
+      if (registered.isNew()) {
+        caller.audit(Kind.CHANGED, "register schema %d under %s".formatted(id, subject));
+      }
       return id;
     } catch (RegistryException e) {
       // The registry's codes 422xx and 500xx mean something else in this API.

@@ -1,15 +1,17 @@
 package io.barnabas.cli.cluster.hosts;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.Listener;
 import io.barnabas.config.Listeners;
 import io.barnabas.config.PropertiesText;
+import io.barnabas.config.SecurityFiles;
+import io.barnabas.config.ZooKeeperSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,7 +70,11 @@ final class NodeSettings {
             (name, value) ->
                 text.append(name + "=" + value.replace("\\", "\\\\").replace("\n", "\\n") + "\n"));
     Installation after = before.with(text.toString());
-    BrokerConfig _ = after.config();
+    Optional<String> exposure =
+        after.config().cluster().zooKeeper().flatMap(ZooKeeperSettings::exposure);
+    if (exposure.isPresent() && !common.setting(SecurityFiles.NODE_PASSWORDS).isEmpty()) {
+      throw new ClientException("these settings are secured, but " + exposure.get());
+    }
     return after;
   }
 

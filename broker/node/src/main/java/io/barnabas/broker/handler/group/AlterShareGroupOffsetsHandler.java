@@ -39,6 +39,7 @@ public record AlterShareGroupOffsetsHandler(
       Call<AlterShareGroupOffsetsRequest> call) {
     String groupId = call.request().groupId();
     GroupChecks.requireId(groupId);
+    call.rights().expectReset(groupId);
     Sifted<AlterShareGroupOffsetsRequestTopic> topics =
         Sifted.of(call.request().topics(), it -> call.rights().allow(TOPIC, it.topicName()));
     List<AlterShareGroupOffsetsResponseTopic> refused =

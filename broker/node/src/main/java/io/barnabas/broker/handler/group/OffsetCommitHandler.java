@@ -21,9 +21,12 @@ import io.barnabas.protocol.message.OffsetCommitResponse.OffsetCommitResponseTop
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
 
 /** Has a group's coordinator commit its offsets. */
 public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest> {
+  private static final Pattern ADMIN_CLIENT = Pattern.compile("adminclient-\\d+|barnabas-cli");
+
   private final HostedCoordinators<GroupCoordinator> coordinators;
 
   public OffsetCommitHandler(HostedCoordinators<GroupCoordinator> coordinators) {
@@ -67,13 +70,45 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
             request.topics(), topic -> call.rights().allowTopic(topic.name(), topic.topicId()));
     request.topics(topics.allowed());
     OffsetCommitResponse refused = refusal(topics.refused(), ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+    return (request.generationIdOrMemberEpoch() < 0 && request.memberId().isEmpty()
+            ? commitWithoutMember(call)
+            : coordinators.ask(
+                call.shard(),
+                request.groupId(),
+                coordinator -> coordinator.offsets().commit(request, call.version())))
+        .exceptionally(Failure.told(why -> refusal(topics.allowed(), why.error())))
+        .thenApply(answer -> answer.topics(Sifted.together(answer.topics(), refused.topics())));
+  }
+
+  /**
+   * A reset is audited. The protocol does not tell it from the commit of a consumer that assigns
+   * its own partitions, so the client id and the group's state must.
+   */
+  private CompletionStage<OffsetCommitResponse> commitWithoutMember(
+      Call<OffsetCommitRequest> call) {
+    record Committed(OffsetCommitResponse response, boolean isReset) {}
+    OffsetCommitRequest request = call.request();
+    if (ADMIN_CLIENT.matcher(call.info().clientId()).matches()) {
+      call.rights().expectReset(request.groupId());
+    }
     return coordinators
         .ask(
             call.shard(),
             request.groupId(),
-            coordinator -> coordinator.offsets().commit(request, call.version()))
-        .exceptionally(Failure.told(why -> refusal(topics.allowed(), why.error())))
-        .thenApply(answer -> answer.topics(Sifted.together(answer.topics(), refused.topics())));
+            coordinator -> {
+              boolean isReset = coordinator.offsets().looksLikeReset(request);
+              return coordinator
+                  .offsets()
+                  .commit(request, call.version())
+                  .thenAnswer(response -> new Committed(response, isReset));
+            })
+        .thenApply(
+            committed -> {
+              if (committed.isReset()) {
+                call.rights().expectReset(request.groupId());
+              }
+              return committed.response();
+            });
   }
 
   private static OffsetCommitResponse refusal(

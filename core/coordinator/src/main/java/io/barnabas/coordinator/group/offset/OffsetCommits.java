@@ -48,6 +48,28 @@ record OffsetCommits(
     }
   }
 
+  /** A consumer that commits what it has read names the leader epoch, if its library knows it. */
+  boolean looksLikeReset(OffsetCommitRequest request) {
+    boolean hadMembers = groups.groups().find(request.groupId()) != null;
+    TopicCatalog catalog = topics.get();
+    for (var asked : request.topics()) {
+      TopicCatalog.Topic topic =
+          asked.name().isEmpty() ? catalog.find(asked.topicId()) : catalog.find(asked.name());
+      for (var it : asked.partitions()) {
+        CommittedOffset before =
+            topic == null
+                ? null
+                : offsets.find(
+                    new OffsetPlace(request.groupId(), topic.name(), it.partitionIndex()));
+        if ((hadMembers && it.committedLeaderEpoch() < 0)
+            || (before != null && it.committedOffset() < before.offset())) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
   /** A commit that only replaces offsets needs none. */
   void requireHeap(String groupId, List<CoordinatorRecord> records, boolean transactional) {
     long addedBytes = 0;

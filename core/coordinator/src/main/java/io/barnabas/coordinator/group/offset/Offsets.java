@@ -141,6 +141,11 @@ public final class Offsets {
     return found != null && found.expireTimestampMs() == CommittedOffset.JUMP ? found : null;
   }
 
+  /** Whether a commit without a member moves an offset back, or is for a group that had members. */
+  public boolean looksLikeReset(OffsetCommitRequest request) {
+    return commits.looksLikeReset(request);
+  }
+
   /** Commits; refusals are told in the answer, for each partition. */
   public Decision<OffsetCommitResponse> commit(OffsetCommitRequest request, short apiVersion) {
     Decision<OffsetCommitResponse> decision = commits.decide(request, apiVersion, false);

@@ -59,8 +59,19 @@ public record Authority(Identity identity) {
    */
   public static Authority create(String name, Instant from, Duration validity)
       throws GeneralSecurityException {
-    KeyPair keys = newKeys();
-    X500Principal self = new X500Principal(name);
+    return selfSigned(newKeys(), new X500Principal(name), from, validity);
+  }
+
+  /** The same authority with a new certificate. What it has signed stays valid. */
+  public Authority renewed(Instant from, Duration validity) throws GeneralSecurityException {
+    X509Certificate present = identity.certificate();
+    KeyPair keys = new KeyPair(present.getPublicKey(), identity.key());
+    return selfSigned(keys, present.getSubjectX500Principal(), from, validity);
+  }
+
+  private static Authority selfSigned(
+      KeyPair keys, X500Principal self, Instant from, Duration validity)
+      throws GeneralSecurityException {
     List<byte[]> extensions =
         List.of(
             extension(BASIC_CONSTRAINTS, true, Der.sequence(Der.yes())),

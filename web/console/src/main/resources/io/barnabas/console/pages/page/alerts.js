@@ -23,6 +23,8 @@ const places = {
   MORE_GROUPS_BEHIND: '/groups',
   HISTORY_FAILED: '/alerts',
   DISK_SLOW: '/alerts',
+  CERTIFICATE_EXPIRING: '/alerts',
+  CERTIFICATE_EXPIRED: '/alerts',
   UNCLEAN_ELECTION: '/alerts',
   LOG_LINES_DROPPED: '/alerts',
   REMOTE_STORAGE: '/alerts',

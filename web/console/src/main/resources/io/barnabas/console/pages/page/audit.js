@@ -1,3 +1,4 @@
+import { cluster } from '../api.js';
 import { fullTime, number, time } from '../format.js';
 import { ListFilter, ListSearch, Table, useList } from '../list.js';
 import { t } from '../text.js';
@@ -5,6 +6,7 @@ import { Head, html } from '../ui.js';
 
 const kinds = {
   LOGGED_IN: { name: t('Authenticated'), tone: '' },
+  LOGGED_OUT: { name: t('Logged out'), tone: '' },
   NOT_LOGGED_IN: { name: t('Authentication failed'), tone: 'bad' },
   REFUSED: { name: t('Denied'), tone: 'warn' },
   CHANGED: { name: t('Changed'), tone: 'accent' },
@@ -19,7 +21,7 @@ const row = (event) => html`
 export const Audit = () => {
   const events = useList('/api/audit', { filters: ['kind'] });
   return html`
-    <${Head} title=${t('Audit log')} tip=${t('Recent authentications, denied requests and changes on this broker. Its audit log file has all of them.')} />
+    <${Head} title=${t('Audit log')} tip=${cluster ? t('What visitors of this console have changed in this cluster.') : t('Recent authentications, denied requests and changes on this broker. Its audit log file has all of them.')} />
     <div class="stack">
       <div class="row"><${ListSearch} list=${events} />
         <${ListFilter} list=${events} name="kind" label=${t('Result')} options=${[['', t('All')], ...Object.entries(kinds).map(([kind, { name }]) => [kind, name])]} /></div>

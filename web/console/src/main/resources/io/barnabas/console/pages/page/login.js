@@ -49,20 +49,23 @@ export const Login = () => {
     </div></main>`;
 };
 
-/** Sets the administrator's password, or another one. */
+/** Changes the visitor's own password, or sets the first one. */
 export const PasswordDialog = ({ onClose }) => {
   const [old, setOld] = useState('');
   const [password, setPassword] = useState('');
   const has = session.value.hasPassword;
+  const name = has ? session.value.name : 'admin';
   const set = async () => {
     await send('POST', '/api/password', { old, password });
     await renewSession();
-    tell(t('The password of admin is set.'));
+    tell(t('The password of {name} is set.', { name }));
   };
   return html`
     <${Dialog} title=${has ? t('Change password') : t('Set password')} action=${t('Save')} ready=${password.length >= 8 && (old || !has)} onDo=${set} onClose=${onClose}>
-      <p class="soft">${t('This is the password of the console’s user admin. Once it is set, every visitor has to log in.')}</p>
-      <input hidden autocomplete="username" value="admin" />
+      <p class="soft">${has
+        ? t('Other sessions of {name}, and Kafka clients with the old password, are disconnected.', { name })
+        : t('This is the password of the console’s user admin. Once it is set, every visitor has to log in.')}</p>
+      <input hidden autocomplete="username" value=${name} />
       ${has && html`<${Field} name=${t('Current password')}><input name="old" type="password" data-first autocomplete="current-password" value=${old} onInput=${(event) => setOld(event.target.value)} /><//>`}
       <${Field} name=${t('New password')} note=${t('At least 8 characters.')}><input name="new" type="password" data-first autocomplete="new-password" value=${password} onInput=${(event) => setPassword(event.target.value)} /><//>
     <//>`;

@@ -56,49 +56,89 @@ const LineEditor = ({ line, operations, onChange }) => {
     </div>`;
 };
 
+const ruleKey = ({ operation, type, name, prefixed, denies }) => JSON.stringify([operation, type, name, !!prefixed, !!denies]);
+const without = (rules, others) => rules.filter((rule) => !others.map(ruleKey).includes(ruleKey(rule)));
+
+/** Asks before a role's ACLs end what allow.everyone.if.no.acl.found grants. */
+const Closing = ({ isConfirmed, onChange }) => html`
+  <${Note}>${t('Resources without an ACL may be open to everybody here (allow.everyone.if.no.acl.found). A role’s ACLs end that.')}
+    <label class="check"><input type="checkbox" name="close" checked=${isConfirmed} onChange=${(event) => onChange(event.target.checked)} />${t('Cut off the clients that have no ACL')}</label><//>`;
+
 const RoleDialog = ({ role, page, onClose }) => {
   const [lines, setLines] = useState(linesOf(page.roles[role]));
+  const [closes, setCloses] = useState(false);
+  const save = () => {
+    const wanted = lines.flatMap(rulesOf);
+    return send('POST', `/api/roles/${role}?close=${closes}`, { added: without(wanted, page.roles[role]), removed: without(page.roles[role], wanted) });
+  };
   return html`
-    <${Dialog} title=${roleNames[role]} action=${t('Save')} onClose=${onClose} onDo=${() => send('POST', `/api/roles/${role}`, lines.flatMap(rulesOf))}>
+    <${Dialog} title=${roleNames[role]} action=${t('Save')} onClose=${onClose} onDo=${save}>
       <p class="soft">${t('* stands for all names, and shop.* for those that begin with “shop.”.')} ${t('A user needs DESCRIBE on the cluster to log in to the console.')}</p>
       ${lines.map((line, at) => html`<${LineEditor} line=${line} operations=${page.operations} onChange=${(changed) => setLines(lines.with(at, changed))} />`)}
       <div><button type="button" class="button" onClick=${() => setLines([...lines, emptyLine('TOPIC')])}><${Icon} name="plus" />${t('Add rule')}</button></div>
+      ${page.isOpenByDefault && html`<${Closing} isConfirmed=${closes} onChange=${setCloses} />`}
       <${Effect}>${t('Users with this role: {n}. Their ACLs change at once.', { n: number(page.holders[role] ?? 0) })}<//>
     <//>`;
 };
 
-const UserDialog = ({ user: given, onClose }) => {
+const UserDialog = ({ user: given, page, onClose }) => {
   const [user, setUser] = useState(given);
   const name = useTyped('', (typed) => groupOf(typed) ?? userOf(typed));
   const isGroup = (user?.name ?? name.value)?.startsWith('Group:');
   const existing = useUser(!user && name.value);
-  const [role, setRole] = useState(user ? (user.role ?? '') : 'GUEST');
+  const firstRole = page.closing.includes('GUEST') ? '' : 'GUEST';
+  const [role, setRole] = useState(user ? (user.role ?? '') : firstRole);
   const [password, setPassword] = useState('');
+  const [closes, setCloses] = useState(false);
+  const changesRole = role !== (user?.role ?? '');
+  const wouldClose = changesRole && page.closing.includes(role);
   const edit = () => {
     setUser(existing);
     setRole(existing.role ?? '');
     setPassword('');
   };
-  const save = () => send('POST', user ? pathOf(user.name) : `${pathOf(name.value)}?create=true`, { role: role || null, password });
+  // Only what was edited is sent, so that an old dialog undoes nobody's change.
+  const save = () => send(
+    'POST',
+    `${user ? `${pathOf(user.name)}?edit=true&was=${user.role ?? ''}` : `${pathOf(name.value)}?create=true`}&close=${closes}`,
+    { ...(changesRole && { role: role || null }), password });
+  const isReady = !!(user || (name.value && !existing && (role || password))) && (closes || !wouldClose);
   return html`
-    <${Dialog} title=${user?.name ?? t('Add user')} action=${t('Save')} ready=${!!(user || (name.value && !existing && (role || password)))} onClose=${onClose} onDo=${save}>
+    <${Dialog} title=${user?.name ?? t('Add user')} action=${t('Save')} ready=${isReady} onClose=${onClose} onDo=${save}>
       ${!user && html`<${Input} of=${name} name="name" data-first label=${t('Username')} note=${name.value ? `${t('Principal')}: ${isGroup ? '' : 'User:'}${name.value}` : t('For a group of your identity provider, type Group:NAME.')} />`}
       ${existing && html`<div class="notice bad" role="alert"><div class="grow">${t('The user {name} exists already.', { name: existing.name })}</div>
         ${!existing.isSuper && html`<button type="button" class="button" onClick=${edit}>${t('Edit this user')}</button>`}</div>`}
-      <${Field} name=${t('Role')}><select name="role" value=${role} onChange=${(event) => setRole(event.target.value)}>
+      <${Field} name=${t('Role')} note=${changesRole && user?.role && t('The ACLs of the present role go. Those that the user had before it stay.')}>
+        <select name="role" value=${role} onChange=${(event) => setRole(event.target.value)}>
         ${Object.entries({ ...roleNames, '': t('No role') }).map(([id, title]) => html`<option value=${id}>${title}</option>`)}</select><//>
+      ${wouldClose && html`<${Closing} isConfirmed=${closes} onChange=${setCloses} />`}
       ${(!isGroup || password) && html`<${Field} name=${t('New password')} note=${user
         ? t('For SCRAM and for this console. Left empty, the user logs in as before.')
         : t('For SCRAM and for this console. Leave it empty for a user who authenticates in another way.')}>
         <input name="password" type="password" autocomplete="new-password" value=${password} onInput=${(event) => setPassword(event.target.value)} /><//>`}
-      ${user?.hasPassword && password && html`<${Note}>${t('Clients that use the old password will fail to authenticate.')}<//>`}
+      ${user?.hasPassword && password && html`<${Note}>${t('Clients that use the old password are disconnected.')}<//>`}
     <//>`;
 };
 
-const RemoveDialog = ({ user, onClose }) => html`
-  <${Dialog} title=${user.name} action=${t('Remove')} danger onClose=${onClose} onDo=${() => send('DELETE', pathOf(user.name))}>
-    <p>${t('The user loses its password, and every ACL that allows it something.')}</p>
-  <//>`;
+const RemoveDialog = ({ user: { name, hasPassword }, page, onClose }) => {
+  const user = useUser(name);
+  // A user without a password gets in another way, which the removal does not end.
+  const [withDenials, setWithDenials] = useState(hasPassword);
+  const allowances = user ? user.otherAcls - user.otherDenials : 0;
+  return html`
+    <${Dialog} title=${name} action=${t('Remove')} danger ready=${!!user} onClose=${onClose}
+      onDo=${() => send('DELETE', `${pathOf(name)}?denials=${withDenials || !user.otherDenials}`)}>
+      ${user === null && html`<p>${t('No users found.')}</p>`}
+      ${user && html`<p>${t('This is deleted:')}</p><ul>
+        ${user.hasPassword && html`<li>${t('The SCRAM password. Its connections are closed.')}</li>`}
+        ${user.role && html`<li>${t('Role')}: ${roleNames[user.role]}</li>`}
+        ${allowances > 0 && html`<li>${t('Other ACLs that allow: {n}', { n: number(allowances) })}</li>`}
+        ${user.quotas > 0 && html`<li>${t('Quotas')}: ${number(user.quotas)}</li>`}</ul>
+        ${user.otherDenials > 0 && html`<label class="check"><input type="checkbox" name="denials" checked=${withDenials}
+          onChange=${(event) => setWithDenials(event.target.checked)} />${t('Also the ACLs that deny: {n}. Keep them if a certificate or a token has this name.', { n: number(user.otherDenials) })}</label>`}
+        ${page.isOpenByDefault && user.otherAcls > 0 && html`<${Note}>${t('A resource that loses its last ACL may become open to everybody (allow.everyone.if.no.acl.found).')}<//>`}`}
+    <//>`;
+};
 
 const UserRow = ({ user, open }) => html`
   <tr>
@@ -118,7 +158,7 @@ const summaryOf = (line) => {
 
 const RoleCard = ({ role, page, open }) => html`
   <section class="card">
-    <header><h2>${roleNames[role]}</h2><button class="button quiet" name=${role} onClick=${() => open(RoleDialog, { role, page })}>${t('Edit…')}</button></header>
+    <header><h2>${roleNames[role]}</h2><button class="button quiet" name=${role} onClick=${() => open(RoleDialog, { role })}>${t('Edit…')}</button></header>
     <dl class="body rules">${linesOf(page.roles[role]).map((line) => html`
       <dt class="soft">${kinds[line.type] ?? t(line.type)} ${line.names !== emptyLine(line.type).names && html`<code>${line.names}</code>`}</dt>
       <dd>${summaryOf(line)}</dd>`)}</dl>
@@ -131,7 +171,7 @@ export const Users = () => {
     setDialog(null);
     state.reload();
   };
-  const open = (Kind, about) => setDialog(html`<${Kind} ...${about} onClose=${close} />`);
+  const open = (Kind, about) => setDialog(html`<${Kind} page=${state.data} ...${about} onClose=${close} />`);
   const hasRoles = Object.keys(state.data?.roles ?? {}).length > 0;
   return html`
     <${Head} title=${t('Users')} tip=${t('A role is a set of ACLs. It counts here, and for the user’s clients too.')}>

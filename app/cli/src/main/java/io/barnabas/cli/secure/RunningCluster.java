@@ -1,0 +1,102 @@
+package io.barnabas.cli.secure;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.client.ClientProperties;
+import io.barnabas.client.Cluster;
+import io.barnabas.client.ServerErrorException;
+import io.barnabas.client.network.BrokerAddress;
+import io.barnabas.client.network.BrokerConnection;
+import io.barnabas.config.SecurityFiles;
+import io.barnabas.console.cluster.QuorumProbe;
+import io.barnabas.observability.status.TaskStatus;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.message.DescribeClusterResponse;
+import io.barnabas.protocol.message.DescribeQuorumResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Asks a secured cluster as the nodes' own user, whose password no client can change.
+ *
+ * @param servers addresses of the inter-broker listener
+ * @param authority the CA's certificate
+ */
+record RunningCluster(String servers, Path authority, String nodePassword) {
+  private static final int TIMEOUT_MS = 15_000;
+
+  Cluster connect() {
+    return connect(servers);
+  }
+
+  private Cluster connect(String addresses) {
+    return Cluster.of(
+        new ClientProperties(
+            Map.of(
+                "bootstrap.servers",
+                addresses,
+                "bootstrap.patience.ms",
+                "0",
+                "default.api.timeout.ms",
+                "15000",
+                "security.protocol",
+                "SASL_SSL",
+                "sasl.mechanism",
+                SecurityFolder.MECHANISM,
+                "sasl.jaas.config",
+                SecurityFolder.loginModule(SecurityFiles.NODE_USER, nodePassword),
+                "ssl.truststore.type",
+                "PEM",
+                "ssl.truststore.location",
+                authority.toString())),
+        "barnabas-cli");
+  }
+
+  /**
+   * Logs in at every broker and controller, and returns the lines of their status.
+   *
+   * @throws ClientException if one does not let the nodes' user in
+   */
+  List<String> status() {
+    List<String> lines = new ArrayList<>();
+    try (Cluster cluster = connect()) {
+      Set<Integer> brokers = cluster.view().nodes().keySet();
+      brokers.forEach(id -> lines.addAll(statusOf(id, () -> cluster.connection(id))));
+      controllersOf(cluster)
+          .forEach(
+              (id, address) -> {
+                if (!brokers.contains(id)) {
+                  lines.addAll(statusOf(id, () -> cluster.connection(address, TIMEOUT_MS)));
+                }
+              });
+    }
+    return lines;
+  }
+
+  private static List<String> statusOf(int node, Supplier<BrokerConnection> connection) {
+    try {
+      var response = connection.get().ask(TaskStatus.request(node), DescribeClusterResponse.class);
+      ServerErrorException.check(response.errorCode(), response.errorMessage());
+      return TaskStatus.in(response).map(TaskStatus::lines).orElse(List.of());
+    } catch (ClientException e) {
+      throw new ClientException("node %d: %s".formatted(node, e.getMessage()), e);
+    }
+  }
+
+  /** None without a quorum. */
+  private static Map<Integer, BrokerAddress> controllersOf(Cluster cluster) {
+    Map<Integer, BrokerAddress> found = new TreeMap<>();
+    if (cluster.anyConnection().serves(ApiKey.DESCRIBE_QUORUM)) {
+      for (var node : cluster.askAny(QuorumProbe.request(), DescribeQuorumResponse.class).nodes()) {
+        node.listeners().stream()
+            .findFirst()
+            .ifPresent(it -> found.put(node.nodeId(), new BrokerAddress(it.host(), it.port())));
+      }
+    }
+    return found;
+  }
+}
