@@ -73,6 +73,7 @@ final class OptionsScenario {
                 == 3);
     useHttp();
     changeDeclarations();
+    rollBackPastAUser();
     declareMistakes();
     rollWhileDown();
     tier();
@@ -141,6 +142,22 @@ final class OptionsScenario {
     assertThat(tool("kafka-configs.sh", "--describe --entity-type users"))
         .contains("shop")
         .doesNotContain("prometheus");
+  }
+
+  private static void rollBackPastAUser() {
+    type(
+        UPGRADE
+            + """
+        --set-json 'users.guest={"secret": "shop", "acls": [{"type": "Topic", "name": "orders", "operations": ["Read"]}]}'
+        """);
+    assertThat(tool("kafka-configs.sh", "--describe --entity-type users")).contains("guest");
+
+    type("helm rollback kafka --wait --timeout 4m");
+
+    assertThat(tool("kafka-configs.sh", "--describe --entity-type users"))
+        .contains("shop")
+        .doesNotContain("guest");
+    assertThat(tool("kafka-acls.sh", "--list")).contains("User:shop").doesNotContain("guest");
   }
 
   /** Provisions invalid declarations directly, because the Helm hook would retry for a minute. */
