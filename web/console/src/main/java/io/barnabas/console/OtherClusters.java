@@ -31,6 +31,9 @@ import org.slf4j.LoggerFactory;
  * administrators only, as this broker's ACLs say nothing about their topics. Any thread.
  */
 final class OtherClusters implements AutoCloseable {
+  /** Begins the audit line of a removal. */
+  static final String REMOVAL = "remove cluster ";
+
   private static final Logger log = LoggerFactory.getLogger(OtherClusters.class);
   private static final int MAX_CLUSTERS = 50;
 
@@ -170,7 +173,7 @@ final class OtherClusters implements AutoCloseable {
     }
     all.remove(name);
     other.close();
-    return saved(request, "remove cluster " + name);
+    return saved(request, REMOVAL + name);
   }
 
   /** The file has passwords in it. A temporary file is readable for its owner only. */

@@ -93,8 +93,13 @@ final class ShownCluster implements AutoCloseable {
     return clients;
   }
 
+  /** The newest first. An earlier cluster may have had this name. */
   private List<AuditEvent> events() {
-    return host.audit().stream().filter(it -> it.cluster().equals(name)).toList();
+    String removal = OtherClusters.REMOVAL + name;
+    return host.audit().stream()
+        .takeWhile(it -> !(it.kind() == AuditEvent.Kind.CHANGED && it.what().equals(removal)))
+        .filter(it -> it.cluster().equals(name))
+        .toList();
   }
 
   Watch watch() {

@@ -51,14 +51,12 @@ public final class PasswordCheck<U> {
   /**
    * Checks a password.
    *
-   * @param client the key under which failures are counted, such as an address
-   * @param stamp a value that differs between the users of one client, and changes with the user's
-   *     password
+   * @param stamp a value that changes with the user's password
    * @param hash the slow check, used on a cache miss
    */
   public Verdict<U> check(
-      String client, String password, Object stamp, Supplier<Optional<U>> hash) {
-    String key = digest(client);
+      String address, String name, String password, Object stamp, Supplier<Optional<U>> hash) {
+    String key = digest(address + " " + name);
     String offered = digest(password);
     boolean isCounted;
     synchronized (known) {
@@ -73,19 +71,19 @@ public final class PasswordCheck<U> {
       // A cache miss already reveals that the guess is wrong, so count the failure before comparing
       // another guess.
       if (isCounted) {
-        attempts.failed(key);
+        attempts.failed(address, key);
       }
     }
     hashing.lock();
     try {
-      if (attempts.areTooMany(key)) {
+      if (attempts.areTooMany(address, key)) {
         return new Verdict<>(Result.THROTTLED, Optional.empty());
       }
       Optional<U> user = hash.get();
       if (user.isPresent()) {
         remember(key, new Known<>(offered, stamp, user.get()));
       } else if (!isCounted) {
-        attempts.failed(key);
+        attempts.failed(address, key);
       }
       return new Verdict<>(user.isPresent() ? Result.ACCEPTED : Result.WRONG, user);
     } finally {
@@ -97,14 +95,14 @@ public final class PasswordCheck<U> {
    * Checks a password with a plugin. The result is not cached, and a hung check does not block
    * other checks.
    */
-  public Verdict<U> checkAnew(String client, Supplier<Optional<U>> plugin) {
-    String key = digest(client);
-    if (attempts.areTooManyOf(key)) {
+  public Verdict<U> checkAnew(String address, String name, Supplier<Optional<U>> plugin) {
+    String key = digest(address + " " + name);
+    if (attempts.areTooManyFrom(address, key)) {
       return new Verdict<>(Result.THROTTLED, Optional.empty());
     }
     Optional<U> user = plugin.get();
     if (user.isEmpty()) {
-      attempts.failed(key);
+      attempts.failed(address, key);
     }
     return new Verdict<>(user.isPresent() ? Result.ACCEPTED : Result.WRONG, user);
   }

@@ -18,8 +18,13 @@ class PasswordCheckTest {
   private final PasswordCheck<String> passwords = new PasswordCheck<>(() -> now);
 
   private PasswordCheck.Result check(String user, String given) {
+    return check("address of " + user, user, given);
+  }
+
+  private PasswordCheck.Result check(String address, String user, String given) {
     return passwords
         .check(
+            address,
             user,
             given,
             password,
@@ -69,5 +74,15 @@ class PasswordCheckTest {
     }
     assertThat(check("user1", "secret")).isEqualTo(REMEMBERED);
     assertThat(check("user0", "secret")).isEqualTo(ACCEPTED);
+  }
+
+  @Test
+  void oneAddressBlocksNoOther() {
+    for (int i = 0; i < 500; i++) {
+      check("10.0.0.1", "user" + i, "guess");
+    }
+
+    assertThat(check("10.0.0.1", "ann", "secret")).isEqualTo(THROTTLED);
+    assertThat(check("10.0.0.2", "ann", "secret")).isEqualTo(ACCEPTED);
   }
 }

@@ -67,7 +67,7 @@ final class PasswordCommand implements Callable<Integer> {
       console
           .out()
           .println(
-              "If the cluster has a user admin, only that user's password counts; barnabas secure --rotate admin replaces it.");
+              "If this is a broker whose cluster has a user admin, only that user's password counts; barnabas secure --rotate admin replaces it.");
     }
     return 0;
   }

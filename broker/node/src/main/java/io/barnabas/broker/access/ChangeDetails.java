@@ -17,16 +17,19 @@ import io.barnabas.protocol.message.AlterClientQuotasResponse;
 import io.barnabas.protocol.message.AlterConfigsRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
+import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest;
 import io.barnabas.protocol.message.AlterUserScramCredentialsRequest;
 import io.barnabas.protocol.message.AlterUserScramCredentialsResponse;
 import io.barnabas.protocol.message.CreateAclsRequest;
 import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
 import io.barnabas.protocol.message.CreateAclsResponse;
+import io.barnabas.protocol.message.CreatePartitionsRequest;
 import io.barnabas.protocol.message.DeleteAclsRequest;
 import io.barnabas.protocol.message.DeleteAclsResponse;
 import io.barnabas.protocol.message.DeleteRecordsRequest;
 import io.barnabas.protocol.message.DeleteShareGroupOffsetsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
+import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.message.OffsetDeleteRequest;
 import io.barnabas.protocol.message.RemoveRaftVoterRequest;
 import io.barnabas.protocol.message.UnregisterBrokerRequest;
@@ -80,16 +83,47 @@ final class ChangeDetails {
       case IncrementalAlterConfigsRequest it -> configs(it, resource);
       case AlterConfigsRequest it -> replacedConfigs(it, resource);
       // Kafka Streams deletes the records that it has read from these, twice a minute.
-      case DeleteRecordsRequest _ ->
-          List.of(new Detail("", Optional.empty(), resource.endsWith("-repartition")));
+      case DeleteRecordsRequest _ when resource.endsWith("-repartition") ->
+          List.of(new Detail("records", Optional.empty(), true));
+      case DeleteRecordsRequest it ->
+          ofTopic(
+              it.topics(),
+              t -> t.name(),
+              resource,
+              t ->
+                  "the records of "
+                      + joined(
+                          t.partitions(),
+                          p ->
+                              "partition "
+                                  + p.partitionIndex()
+                                  + (p.offset() < 0 ? "" : " below offset " + p.offset())));
+      case CreatePartitionsRequest it ->
+          ofTopic(
+              it.topics(), t -> t.name(), resource, t -> "grow to " + t.count() + " partitions");
       case AlterPartitionReassignmentsRequest it ->
           it.topics().stream().map(ChangeDetails::reassignment).toList();
       default -> List.of(Detail.of(summary(request)));
     };
   }
 
+  private static <T> List<Detail> ofTopic(
+      List<T> topics, Function<T, String> name, String resource, Function<T, String> text) {
+    return topics.stream()
+        .filter(it -> ChangeResults.resource(ResourceType.TOPIC, name.apply(it)).equals(resource))
+        .findFirst()
+        .map(it -> List.of(Detail.of(text.apply(it))))
+        .orElse(NONE);
+  }
+
   private static String summary(Message request) {
     return switch (request) {
+      case OffsetCommitRequest it ->
+          "in "
+              + joined(
+                  it.topics(),
+                  t -> t.name().isEmpty() ? "the topic with id " + t.topicId() : t.name());
+      case AlterShareGroupOffsetsRequest it -> "in " + joined(it.topics(), t -> t.topicName());
       case OffsetDeleteRequest it -> "the offsets in " + joined(it.topics(), t -> t.name());
       case DeleteShareGroupOffsetsRequest it ->
           "the offsets in " + joined(it.topics(), t -> t.topicName());

@@ -181,7 +181,8 @@ final class Mechanisms {
     return new Mechanism(
         () -> new ScramServer(scram, overSasl, tokens::find, Nonces.next()),
         (user, password) -> {
-          ScramCredential known = credentials.apply(user);
+          boolean isOfNodes = bootstrap.nodes().isPresent() && user.equals(SecurityFiles.NODE_USER);
+          ScramCredential known = isOfNodes ? null : credentials.apply(user);
           return known != null && known.matches(password);
         });
   }

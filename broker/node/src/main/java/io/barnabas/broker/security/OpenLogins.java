@@ -5,6 +5,7 @@ import io.barnabas.environment.Timers.Timer;
 import io.barnabas.protocol.login.ServerExchange.Standing;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ public final class OpenLogins {
     private final String user;
     private final Supplier<Standing> standing;
     private @Nullable Timer grace;
+    private long changedNs;
 
     private Login(Connection connection, String user, Supplier<Standing> standing) {
       this.connection = connection;
@@ -30,26 +32,37 @@ public final class OpenLogins {
       Standing now = all.contains(this) ? standing.get() : Standing.VALID;
       if (now == Standing.DELETED) {
         connection.close("the credential of " + user + " was deleted");
-      } else if (now == Standing.CHANGED && graceMs == 0) {
-        closeIfChanged();
-      } else if (now == Standing.CHANGED && grace == null) {
-        grace = connection.shard().timers().schedule(graceMs, this::closeIfChanged);
+      } else if (now == Standing.CHANGED) {
+        closeAfterGrace();
+      } else {
+        endGrace();
       }
     }
 
-    private void closeIfChanged() {
-      grace = null;
-      if (all.contains(this) && standing.get() != Standing.VALID) {
+    /** The grace may have been shortened since it began. */
+    private void closeAfterGrace() {
+      long nowNs = connection.shard().clock().monotonicNs();
+      changedNs = grace == null ? nowNs : changedNs;
+      endGrace();
+      long leftMs = graceMs - TimeUnit.NANOSECONDS.toMillis(nowNs - changedNs);
+      if (leftMs <= 0) {
         connection.close("the password of " + user + " was changed");
+      } else {
+        grace = connection.shard().timers().schedule(leftMs, this::check);
+      }
+    }
+
+    private void endGrace() {
+      if (grace != null) {
+        grace.cancel();
+        grace = null;
       }
     }
 
     /** The connection has closed, or has logged in again. */
     void end() {
       all.remove(this);
-      if (grace != null) {
-        grace.cancel();
-      }
+      endGrace();
     }
   }
 

@@ -133,7 +133,7 @@ class AuditedChangesTest {
             "CREATE TOPIC auto (Metadata)",
             "ALTER_CONFIGS TOPIC a.b: set retention.ms (IncrementalAlterConfigs)",
             "ALTER_CONFIGS CLUSTER kafka-cluster: set producer_byte_rate of user ann (AlterClientQuotas)",
-            "DELETE TOPIC a.b, in part (DeleteRecords)",
+            "DELETE TOPIC a.b: the records of partition 0 below offset 0, partition 7 below offset 0, in part (DeleteRecords)",
             "DELETE TOPIC new (DeleteTopics)");
   }
 

@@ -23,6 +23,8 @@ public final class AuditLog implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(LogLevels.AUDIT);
   private static final int MAX_COUNTED = 1000;
   private static final int MAX_LENGTH = 500;
+  private static final int WRAP_LENGTH = 490;
+  private static final int MAX_LINES = 1_000;
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
   /** How often a repeated event is written to the log. */
@@ -56,15 +58,31 @@ public final class AuditLog implements AutoCloseable {
    * @param cluster the console's name for the cluster; empty for this node's own
    */
   public void add(Kind kind, Requester who, String what, String cluster) {
-    AuditEvent event = event(kind, who, what, cluster);
-    if (kind == Kind.CHANGED) {
+    if (kind != Kind.CHANGED) {
+      count(event(kind, who, what, cluster), kind == Kind.LOGGED_OUT ? 0 : REPEATED_AFTER_MS);
+      return;
+    }
+    for (String line : wrapped(what)) {
+      AuditEvent event = event(kind, who, line, cluster);
       write(event);
       changes.add(event);
-    } else if (kind == Kind.LOGGED_OUT) {
-      count(event, 0);
-    } else {
-      count(event, REPEATED_AFTER_MS);
     }
+  }
+
+  /** A long change goes on in further lines, each of which begins with an ellipsis. */
+  private static List<String> wrapped(String what) {
+    List<String> lines = new ArrayList<>();
+    String prefix = "";
+    int at = 0;
+    while (what.length() - at > WRAP_LENGTH && lines.size() < MAX_LINES) {
+      int comma = what.substring(at, at + WRAP_LENGTH).lastIndexOf(", ");
+      int end = at + (comma < 0 ? WRAP_LENGTH : comma + 2);
+      lines.add(prefix + what.substring(at, end).stripTrailing());
+      prefix = "... ";
+      at = end;
+    }
+    lines.add(prefix + what.substring(at));
+    return lines;
   }
 
   /** Notes a change that a program repeats all day. It is counted, as a login is. */

@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -104,5 +106,21 @@ class AuditLogTest {
   void aNameCanNeitherForgeALineNorFillTheMemory() {
     log.add(Kind.REFUSED, ANN, "group\nCHANGED User:bob" + "x".repeat(30_000));
     assertThat(log.latest().getFirst().what()).startsWith("group?CHANGED").hasSizeLessThan(600);
+  }
+
+  @Test
+  void aLongChangeIsWrappedAndNotCut() {
+    String rules =
+        IntStream.range(0, 60)
+            .mapToObj(it -> "add ALLOW READ TOPIC t" + it)
+            .collect(Collectors.joining(", "));
+
+    log.add(Kind.CHANGED, ANN, rules + ", unconfirmed");
+
+    assertThat(
+            log.latest().reversed().stream()
+                .map(it -> it.what().replace("... ", ""))
+                .collect(Collectors.joining(" ")))
+        .isEqualTo(rules + ", unconfirmed");
   }
 }

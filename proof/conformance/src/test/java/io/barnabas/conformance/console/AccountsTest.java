@@ -255,4 +255,37 @@ class AccountsTest extends SecuredConsole {
     assertThat(logsIn("pia", "through the proxy")).isTrue();
     assertThat(admin.does("GET /api/audit?rows=9&kind=LOGGED_OUT").body()).contains("User:pia");
   }
+
+  @Test
+  void aStaleDialogRemovesNothing() throws Exception {
+    newUser("carl", "GUEST");
+    logInAs("admin", adminsPassword());
+    openDialog("carl", "Remove…");
+    browser.see("Role: Guest");
+    addAcl("carl", "*", AclPermissionType.DENY, "wages");
+
+    browser.confirm("Remove");
+
+    browser.see("was changed meanwhile");
+    assertThat(logsIn("carl", PASSWORD)).isTrue();
+  }
+
+  @Test
+  void aUserWhoGetsInAnotherWayGainsNothingByHisRemoval() throws Exception {
+    admin.does("POST /api/users/pat {'role':'DEVELOPER'}");
+    admin.does("POST /api/acls " + acl("*", "WRITE", "*"));
+    try {
+      logInAs("admin", adminsPassword());
+      openDialog("pat", "Remove…");
+      browser.see("goes on working");
+      browser.submit("Remove");
+
+      assertThat(aclsOf("pat"))
+          .contains("DENY WRITE TOPIC _schemas")
+          .allMatch(it -> it.startsWith("DENY"));
+      assertThat(admin.asks("POST /api/users/* {'role':'GUEST'}").body()).contains("all users");
+    } finally {
+      admin.does("POST /api/acls/delete " + acl("*", "WRITE", "*"));
+    }
+  }
 }

@@ -227,7 +227,41 @@ class ChangedPasswordTest {
     }
     assertThat(broker.audit())
         .filteredOn(
-            "CHANGED User:ANONYMOUS reset the offsets of group flink (OffsetCommit)"::equals)
+            "CHANGED User:ANONYMOUS reset the offsets of group flink: in wages (OffsetCommit)"
+                ::equals)
         .hasSize(2);
+  }
+
+  @Test
+  void commitsOfAConsumerThatHasLeftItsGroupAreNoResets() {
+    var partition = new TopicPartition("wages", 0);
+    try (var reader =
+        new KafkaConsumer<>(
+            Map.of(
+                "bootstrap.servers", servers(SecuredBroker.Protocol.PLAINTEXT), "group.id", "once"),
+            new StringDeserializer(),
+            new StringDeserializer())) {
+      reader.subscribe(List.of("wages"));
+      while (reader.assignment().isEmpty()) {
+        reader.poll(Duration.ofMillis(50));
+      }
+      reader.unsubscribe();
+      reader.assign(List.of(partition));
+      for (int offset = 100; offset < 120; offset++) {
+        reader.commitSync(Map.of(partition, new OffsetAndMetadata(offset)));
+      }
+    }
+
+    assertThat(broker.audit()).filteredOn(it -> it.contains("group once")).hasSizeLessThan(2);
+  }
+
+  @Test
+  void aShorterGraceCountsForConnectionsThatWait() throws Exception {
+    configure("", "sasl.changed.password.grace.ms", "3600000");
+    try (Admin bob = connected("SCRAM-SHA-512")) {
+      setPassword("another");
+      configure("", "sasl.changed.password.grace.ms", "300");
+      assertCutOff(bob);
+    }
   }
 }

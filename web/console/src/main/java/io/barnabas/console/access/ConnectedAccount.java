@@ -30,8 +30,10 @@ public record ConnectedAccount(Supplier<Optional<String>> user) {
 
   private static boolean isAcl(Request request, String permission, String principal) {
     JsonNode acl = request.body(JsonNode.class);
+    String named = acl.path("principal").asText();
+    boolean isOnCluster = acl.path("resourceType").asText().equals("CLUSTER");
     return acl.path("permission").asText().equals(permission)
-        && acl.path("principal").asText().equals(principal);
+        && (named.equals(principal) || (isOnCluster && named.equals("User:*")));
   }
 
   /** Refuses a change that takes access from the console's principal. */

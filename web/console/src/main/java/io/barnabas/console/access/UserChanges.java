@@ -9,6 +9,7 @@ import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigResource;
 import io.barnabas.client.admin.QuotaAdmin;
 import io.barnabas.client.admin.ScramAdmin;
+import io.barnabas.config.SecurityFiles;
 import io.barnabas.config.acl.ResourceType;
 import io.barnabas.config.acl.UserGroups;
 import io.barnabas.console.audit.AuditedRoutes.Steps;
@@ -85,6 +86,7 @@ record UserChanges(Optional<Accounts> accounts, ConnectedAccount connected) {
     }
     if (!password.isEmpty()) {
       requireSettable(name, password);
+      requireVisitorStays(request, assigns ? wanted : present);
       steps.run("set the password of " + name, () -> Passwords.set(cluster, name, password));
     }
     if (assigns) {
@@ -105,8 +107,24 @@ record UserChanges(Optional<Accounts> accounts, ConnectedAccount connected) {
       throw new BadRequestException(
           "a group has no password: its members log in at the identity provider");
     }
+    if (name.equals(SecurityFiles.NODE_USER)) {
+      throw new BadRequestException(
+          name + " is the nodes' own user; barnabas secure --rotate nodes changes its password");
+    }
     Passwords.requireLength(password);
     requireNotFixed(name);
+  }
+
+  /** A cluster's user replaces the console's own account of the same name. */
+  private void requireVisitorStays(Request request, @Nullable Role role) {
+    String name = request.name("user");
+    if (name.equals(request.user())
+        && role != Role.ADMINISTRATOR
+        && accounts.filter(it -> !it.hasPasswordUser(name)).isPresent()) {
+      throw new BadRequestException(
+          "a user %s would replace the account that you are logged in with. Make it an administrator, or choose another name"
+              .formatted(name));
+    }
   }
 
   private void requireNotFixed(String name) {

@@ -4,11 +4,13 @@ import static io.barnabas.console.access.UserChanges.GROUP;
 import static io.barnabas.console.access.UserChanges.USER;
 import static io.barnabas.console.access.UserChanges.principalOf;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.admin.AclAdmin;
 import io.barnabas.client.admin.ScramAdmin;
+import io.barnabas.config.acl.Acl;
 import io.barnabas.config.acl.Operation;
 import io.barnabas.config.acl.ResourceType;
 import io.barnabas.console.audit.AuditedRoutes;
@@ -59,7 +61,14 @@ public final class UserRoutes {
    * @param otherDenials how many of the other ACLs deny
    * @param quotas how many entities with this user have quotas
    */
-  record Details(@JsonUnwrapped User user, long otherDenials, int quotas) {}
+  record Details(@JsonUnwrapped User user, long otherDenials, int quotas) {
+    /** A removal sends this back, to prove that its dialog is current. */
+    @JsonProperty
+    String summary() {
+      return "%s %s %d %d %d"
+          .formatted(user.role(), user.hasPassword(), user.otherAcls(), otherDenials, quotas);
+    }
+  }
 
   /**
    * What the page shows; nothing where there is no authorizer.
@@ -78,7 +87,7 @@ public final class UserRoutes {
     audited.changeInSteps(
         "POST", "/api/users/{user}", (request, steps) -> change(request, steps, changes::put));
     audited.changeInSteps(
-        "DELETE", "/api/users/{user}", (request, steps) -> change(request, steps, changes::remove));
+        "DELETE", "/api/users/{user}", (request, steps) -> change(request, steps, this::remove));
     audited.changeInSteps(
         "POST", "/api/roles/{role}", (request, steps) -> change(request, steps, changes::editRole));
   }
@@ -172,6 +181,7 @@ public final class UserRoutes {
     Set<String> names = new TreeSet<>(withPassword);
     Stream.concat(superUsers.stream(), roles.principals().stream())
         .filter(it -> it.startsWith(USER) || it.startsWith(GROUP))
+        .filter(it -> !it.equals(Acl.EVERYBODY.toString()))
         .forEach(it -> names.add(it.startsWith(USER) ? it.substring(USER.length()) : it));
     return names.stream()
         .map(
@@ -183,6 +193,17 @@ public final class UserRoutes {
                     withPassword.contains(name),
                     roles.otherAcls(principalOf(name))))
         .toList();
+  }
+
+  private void remove(Cluster cluster, Request request, AuditedRoutes.Steps steps) {
+    String name = request.name("user");
+    String was = request.text("was");
+    if (!was.isEmpty()
+        && named(name).stream().anyMatch(it -> !details(cluster, it).summary().equals(was))) {
+      throw new BadRequestException(
+          "the user %s was changed meanwhile. Open the dialog again".formatted(name));
+    }
+    changes.remove(cluster, request, steps);
   }
 
   private interface Change {
@@ -197,6 +218,9 @@ public final class UserRoutes {
     }
     if (request.flag("edit") && named(name).isEmpty()) {
       throw new BadRequestException("the user %s was removed meanwhile".formatted(name));
+    }
+    if (principalOf(name).equals(Acl.EVERYBODY.toString())) {
+      throw new BadRequestException("* stands for all users; change its ACLs on the page ACLs");
     }
     if (superUsers.contains(principalOf(name))) {
       throw new BadRequestException(

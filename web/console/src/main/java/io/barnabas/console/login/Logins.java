@@ -272,16 +272,14 @@ public final class Logins implements Entrance {
     return user;
   }
 
-  /** Failures count by user and address: behind a proxy or a NAT, all users have one address. */
   private Optional<User> check(Visitor visitor, String name, String given) {
     String password = Objects.requireNonNullElse(given, "");
-    String client = visitor.address() + " " + name;
     User claimed = new User(name, accountsOf(name));
     Supplier<Optional<User>> login = () -> claimed.logIn(password, visitor);
     PasswordCheck.Verdict<User> verdict =
         users.hasPlugins()
-            ? passwords.checkAnew(client, login)
-            : passwords.check(client, password, claimed, login);
+            ? passwords.checkAnew(visitor.address(), name, login)
+            : passwords.check(visitor.address(), name, password, claimed, login);
     if (verdict.result() == PasswordCheck.Result.THROTTLED) {
       throw new BadRequestException("there were too many wrong passwords; try again in a minute");
     }

@@ -4,6 +4,8 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ScramAdmin;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.protocol.login.ScramMechanism;
+import java.util.List;
+import java.util.Optional;
 
 /** Sets passwords that people type into the console. */
 public final class Passwords {
@@ -18,11 +20,22 @@ public final class Passwords {
     }
   }
 
-  /** Sets it for every SCRAM mechanism, so that none keeps the old password. */
+  /**
+   * Sets it for each SCRAM mechanism that the user has, with the same iterations. A new user gets
+   * all mechanisms.
+   */
   public static void set(Cluster cluster, String user, String password) {
     requireLength(password);
+    ScramAdmin admin = new ScramAdmin(cluster);
+    List<String> present = admin.users().getOrDefault(user, List.of());
     for (ScramMechanism mechanism : ScramMechanism.values()) {
-      new ScramAdmin(cluster).put(user, mechanism, password, ScramMechanism.MIN_ITERATIONS);
+      String prefix = mechanism.saslName() + "=iterations=";
+      present.stream()
+          .filter(it -> it.startsWith(prefix))
+          .map(it -> Integer.valueOf(it.substring(prefix.length())))
+          .findAny()
+          .or(() -> Optional.of(ScramMechanism.MIN_ITERATIONS).filter(_ -> present.isEmpty()))
+          .ifPresent(iterations -> admin.put(user, mechanism, password, iterations));
     }
   }
 }

@@ -12,12 +12,15 @@ final class Sessions {
 
   private static final int MAX_SESSIONS = 1_000;
   private static final int TOKEN_BYTES = 32;
+  private static final long SWEEP_MS = 1_000;
 
   private final InstantSource clock;
   private final long lifetimeMs;
 
   /** By their tokens; those that were silent for longest come first. */
   private final SequencedMap<String, Session> sessions = new LinkedHashMap<>(16, 0.75f, true);
+
+  private long sweptMs;
 
   private record Session(User user, long openedMs) {}
 
@@ -39,16 +42,17 @@ final class Sessions {
 
   /** Whose session it is, null if there is none any more. */
   synchronized @Nullable User user(String token) {
-    Session session = sessions.get(token);
-    if (session == null) {
-      return null;
+    if (Math.abs(clock.millis() - sweptMs) >= SWEEP_MS) {
+      // Otherwise an unused session would work again when its old password is set again.
+      sessions.values().removeIf(this::hasEnded);
+      sweptMs = clock.millis();
     }
-    if (clock.millis() - session.openedMs() > lifetimeMs || !session.user().hasSamePassword()) {
-      sessions.remove(token);
-      return null;
-    }
+    Session session = sessions.computeIfPresent(token, (_, it) -> hasEnded(it) ? null : it);
+    return session == null ? null : session.user();
+  }
 
-    return session.user();
+  private boolean hasEnded(Session session) {
+    return clock.millis() - session.openedMs() > lifetimeMs || !session.user().hasSamePassword();
   }
 
   synchronized void close(String token) {

@@ -49,7 +49,10 @@ record AclChange(
   }
 
   void delete(Cluster cluster) {
-    new AclAdmin(cluster).delete(rules().map(it -> it.deletion(principal, host)).toList());
+    var filters = rules().map(it -> it.deletion(principal, host)).toList();
+    if (new AclAdmin(cluster).deleteAndCount(filters).stream().allMatch(count -> count == 0)) {
+      throw new BadRequestException("there is no such ACL; it may have been deleted meanwhile");
+    }
   }
 
   private Stream<Rule> rules() {

@@ -96,13 +96,14 @@ final class Authenticator {
   private Caller byPassword(
       InetAddress address, String user, String password, Optional<PluginLogins> plugins) {
     Object stamp = access.stampOf(user);
-    String client = address.getHostAddress() + " " + user;
+    String from = address.getHostAddress();
     Login claimed = new Login(Principal.ofUser(user), Long.MAX_VALUE);
     PasswordCheck.Verdict<Login> verdict =
         plugins.isPresent()
-            ? passwords.checkAnew(client, () -> plugins.get().byPassword(user, password))
+            ? passwords.checkAnew(from, user, () -> plugins.get().byPassword(user, password))
             : passwords.check(
-                client,
+                from,
+                user,
                 password,
                 stamp,
                 () -> Optional.of(claimed).filter(_ -> access.accepts(user, password)));

@@ -48,7 +48,7 @@ record OffsetCommits(
     }
   }
 
-  /** A consumer that commits what it has read names the leader epoch, if its library knows it. */
+  /** A consumer's commits name the leader epoch either always or never; a tool's never do. */
   boolean looksLikeReset(OffsetCommitRequest request) {
     boolean hadMembers = groups.groups().find(request.groupId()) != null;
     TopicCatalog catalog = topics.get();
@@ -61,8 +61,9 @@ record OffsetCommits(
                 ? null
                 : offsets.find(
                     new OffsetPlace(request.groupId(), topic.name(), it.partitionIndex()));
-        if ((hadMembers && it.committedLeaderEpoch() < 0)
-            || (before != null && it.committedOffset() < before.offset())) {
+        if (before != null
+            && (it.committedOffset() < before.offset()
+                || (hadMembers && before.leaderEpoch() >= 0 && it.committedLeaderEpoch() < 0))) {
           return true;
         }
       }

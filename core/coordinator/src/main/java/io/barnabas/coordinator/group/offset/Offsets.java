@@ -141,7 +141,7 @@ public final class Offsets {
     return found != null && found.expireTimestampMs() == CommittedOffset.JUMP ? found : null;
   }
 
-  /** Whether a commit without a member moves an offset back, or is for a group that had members. */
+  /** Whether a commit without a member moves an offset back, or replaces a member's. */
   public boolean looksLikeReset(OffsetCommitRequest request) {
     return commits.looksLikeReset(request);
   }

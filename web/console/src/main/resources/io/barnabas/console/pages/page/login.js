@@ -11,8 +11,8 @@ import { SignOn } from './sign-on.js';
 const FirstPassword = () => {
   const folder = useTyped('', trimmed);
   return html`
-    <div class="stack command"><p>${t('Nobody can log in yet. Set a password with bin/barnabas password, on the machine that the broker runs on.')}</p>
-      <${Input} of=${folder} name="folder" label=${t('The first directory of log.dirs')} />
+    <div class="stack command"><p>${t('Nobody can log in yet. Set a password with bin/barnabas password, on the console’s machine.')}</p>
+      <${Input} of=${folder} name="folder" label=${t('The first directory of log.dirs, or the data folder of ke.sh')} />
       ${folder.value ? html`<code>bin/barnabas password --log-dir ${quoted(folder.value)}</code>` : html`<p class="soft small">${t('Fill in the fields to get the command.')}</p>`}</div>`;
 };
 
@@ -65,6 +65,7 @@ export const PasswordDialog = ({ onClose }) => {
       <p class="soft">${has
         ? t('Other sessions of {name}, and Kafka clients with the old password, are disconnected.', { name })
         : t('This is the password of the console’s user admin. Once it is set, every visitor has to log in.')}</p>
+      ${has && name === 'admin' && html`<p class="soft small">${t('If barnabas secure made client files, write new ones with barnabas secure --rotate admin instead.')}</p>`}
       <input hidden autocomplete="username" value=${name} />
       ${has && html`<${Field} name=${t('Current password')}><input name="old" type="password" data-first autocomplete="current-password" value=${old} onInput=${(event) => setOld(event.target.value)} /><//>`}
       <${Field} name=${t('New password')} note=${t('At least 8 characters.')}><input name="new" type="password" data-first autocomplete="new-password" value=${password} onInput=${(event) => setPassword(event.target.value)} /><//>

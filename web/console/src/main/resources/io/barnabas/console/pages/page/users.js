@@ -112,6 +112,7 @@ const UserDialog = ({ user: given, page, onClose }) => {
         <select name="role" value=${role} onChange=${(event) => setRole(event.target.value)}>
         ${Object.entries({ ...roleNames, '': t('No role') }).map(([id, title]) => html`<option value=${id}>${title}</option>`)}</select><//>
       ${wouldClose && html`<${Closing} isConfirmed=${closes} onChange=${setCloses} />`}
+      ${!role && page.isOpenByDefault && html`<${Note}>${t('Without a role, the user may do all that no ACL covers, which may be everything (allow.everyone.if.no.acl.found).')}<//>`}
       ${(!isGroup || password) && html`<${Field} name=${t('New password')} note=${user
         ? t('For SCRAM and for this console. Left empty, the user logs in as before.')
         : t('For SCRAM and for this console. Leave it empty for a user who authenticates in another way.')}>
@@ -120,14 +121,15 @@ const UserDialog = ({ user: given, page, onClose }) => {
     <//>`;
 };
 
-const RemoveDialog = ({ user: { name, hasPassword }, page, onClose }) => {
+const RemoveDialog = ({ user: { name }, page, onClose }) => {
   const user = useUser(name);
   // A user without a password gets in another way, which the removal does not end.
-  const [withDenials, setWithDenials] = useState(hasPassword);
+  const [chosen, setWithDenials] = useState(null);
+  const withDenials = chosen ?? !!user?.hasPassword;
   const allowances = user ? user.otherAcls - user.otherDenials : 0;
   return html`
     <${Dialog} title=${name} action=${t('Remove')} danger ready=${!!user} onClose=${onClose}
-      onDo=${() => send('DELETE', `${pathOf(name)}?denials=${withDenials || !user.otherDenials}`)}>
+      onDo=${() => send('DELETE', `${pathOf(name)}?denials=${withDenials}&was=${encodeURIComponent(user.summary)}`)}>
       ${user === null && html`<p>${t('No users found.')}</p>`}
       ${user && html`<p>${t('This is deleted:')}</p><ul>
         ${user.hasPassword && html`<li>${t('The SCRAM password. Its connections are closed.')}</li>`}
@@ -136,7 +138,8 @@ const RemoveDialog = ({ user: { name, hasPassword }, page, onClose }) => {
         ${user.quotas > 0 && html`<li>${t('Quotas')}: ${number(user.quotas)}</li>`}</ul>
         ${user.otherDenials > 0 && html`<label class="check"><input type="checkbox" name="denials" checked=${withDenials}
           onChange=${(event) => setWithDenials(event.target.checked)} />${t('Also the ACLs that deny: {n}. Keep them if a certificate or a token has this name.', { n: number(user.otherDenials) })}</label>`}
-        ${page.isOpenByDefault && user.otherAcls > 0 && html`<${Note}>${t('A resource that loses its last ACL may become open to everybody (allow.everyone.if.no.acl.found).')}<//>`}`}
+        ${!user.hasPassword && html`<${Note}>${t('A PLAIN password, a certificate or a token with this name goes on working, with the ACLs of User:*.')}<//>`}
+        ${page.isOpenByDefault && (user.role || user.otherAcls > 0) && html`<${Note}>${t('A resource that loses its last ACL may become open to everybody (allow.everyone.if.no.acl.found).')}<//>`}`}
     <//>`;
 };
 
