@@ -9,9 +9,9 @@ fi
 in_turn barnabas pod "${cluster[@]}" await --brokers "$BROKERS"
 # Unregisters drained brokers that have stopped, and cancels the drain of brokers that are needed again.
 in_turn barnabas cluster drain "${cluster[@]}" --keep "$(seq -s , 0 $((BROKERS - 1)))" --timeout "$TIMEOUT"
-# Deletes the users that only another revision declared, as after a rollback.
-kept=()
-for word in $ALLOW_REMOVING; do
-  [[ $word != users.* ]] || kept+=("--keep=${word#users.}")
-done
-provision --prune "${kept[@]}"
+# Only a rollback deletes the users that another revision declared. An install may just have forgotten its values.
+if [ "$JOB" = after-rollback ]; then
+  provision --earlier-users delete
+else
+  provision --earlier-users forget
+fi

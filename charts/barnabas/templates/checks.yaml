@@ -46,6 +46,8 @@
     (and $restore.id (not $key) (not (hasKey $config "remote.backup.key")))
   "config.providers must include dir, which reads auth.adminSecret and backup.keySecret"
     (and (or $auth $key) (not (dig "config.providers" "dir" $config | toString | nospace | splitList "," | has "dir")))
+  "users.barnabas-node is the nodes' own user"
+    (hasKey (default dict .users) "barnabas-node")
   "users.admin is set by auth.adminSecret"
     (hasKey (default dict .users) "admin") }}
 {{- range $user, $it := .users }}

@@ -20,7 +20,7 @@ data:
   PROTECTION: {{ include "barnabas.protection" . | quote }}
   maintenance: {{ quote $paused }}
   declared.json: {{ quote $declared }}
-{{- range $hook, $events := dict "before" "pre-upgrade" "before-rollback" "pre-rollback" "after" "post-install,post-upgrade,post-rollback" }}
+{{- range $hook, $events := dict "before" "pre-upgrade" "before-rollback" "pre-rollback" "after" "post-install,post-upgrade" "after-rollback" "post-rollback" }}
 ---
 apiVersion: batch/v1
 kind: Job
@@ -32,7 +32,7 @@ metadata:
     helm.sh/hook-delete-policy: before-hook-creation
 spec:
   {{- /* A failed check is not retried. The "after" hook is, because pods may still be restarting. */}}
-  backoffLimit: {{ ternary 3 0 (eq $hook "after") }}
+  backoffLimit: {{ ternary 3 0 (hasPrefix "after" $hook) }}
   activeDeadlineSeconds: {{ add $.Values.hookTimeoutSeconds 60 }}
   ttlSecondsAfterFinished: 86400
   template: {{- include "barnabas.job" (list $ $hook) | nindent 4 }}

@@ -15,7 +15,6 @@ import io.barnabas.client.admin.TopicAdmin;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.protocol.login.ScramMechanism;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,13 +47,19 @@ final class ProvisionCommand implements Callable<Integer> {
   @Option(names = "--replication-factor", description = "For new topics that do not say.")
   private int defaultReplicas = DEFAULT;
 
-  @Option(names = "--prune", description = "Delete the users that only an earlier file declared.")
-  private boolean prunes;
-
   @Option(
-      names = "--keep",
-      description = "With --prune: a user that stays, and is no longer managed.")
-  private List<String> kept = new ArrayList<>();
+      names = "--earlier-users",
+      description =
+          "What becomes of the users that only an earlier file declared: keep, forget or delete.")
+  private EarlierUsers earlier = EarlierUsers.keep;
+
+  /** Named as they are typed. */
+  enum EarlierUsers {
+    keep,
+    /** They stay, and no later run deletes them. */
+    forget,
+    delete
+  }
 
   @Parameters(paramLabel = "FILE", description = "What the chart has rendered.")
   private Path file = Path.of("");
@@ -79,11 +84,14 @@ final class ProvisionCommand implements Callable<Integer> {
         undeclared.remove(name);
         isComplete &= attempt("users." + name, () -> applyUser(cluster, managed, name, user));
       }
-      for (String name : prunes ? undeclared : Set.<String>of()) {
+      for (String name : undeclared) {
         isComplete &=
-            kept.contains(name)
-                ? attempt("Keeping users." + name, () -> managed.forget(name))
-                : attempt("Removing users." + name, () -> delete(cluster, managed, name));
+            switch (earlier) {
+              case keep -> true;
+              case forget -> attempt("The release of users." + name, () -> managed.forget(name));
+              case delete ->
+                  attempt("The removal of users." + name, () -> delete(cluster, managed, name));
+            };
       }
     }
     return isComplete ? 0 : 1;

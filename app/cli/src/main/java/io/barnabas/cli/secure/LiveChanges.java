@@ -65,7 +65,7 @@ record LiveChanges(
     out.printf(
         """
         The nodes have a new password beside the old one, in %s.
-        Copy that file to every other node; they read it without a restart. Then run: barnabas secure --finish
+        Copy that file to every other node, as barnabas cluster distribute does; they read it without a restart. Then run: barnabas secure --finish
         """,
         folder.nodePasswords());
   }
@@ -74,7 +74,10 @@ record LiveChanges(
   void rotateAdmin(Path authorityName) throws IOException {
     RunningCluster running = cluster();
     // A node that still logs in as admin would be cut off.
-    var _ = statusOrAdvice(running, "Restart it with the files of barnabas secure");
+    var _ =
+        statusOrAdvice(
+            running,
+            "Restart it with the files of barnabas secure. If this is not a node, name one with --bootstrap-server");
     String password = SecurityFolder.newPassword();
     try (Cluster cluster = running.connect()) {
       for (ScramMechanism mechanism : ScramMechanism.values()) {

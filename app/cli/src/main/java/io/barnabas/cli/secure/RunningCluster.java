@@ -10,6 +10,7 @@ import io.barnabas.config.SecurityFiles;
 import io.barnabas.console.cluster.QuorumProbe;
 import io.barnabas.observability.status.TaskStatus;
 import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
 import java.nio.file.Path;
@@ -65,6 +66,7 @@ record RunningCluster(String servers, Path authority, String nodePassword) {
     List<String> lines = new ArrayList<>();
     try (Cluster cluster = connect()) {
       Set<Integer> brokers = cluster.view().nodes().keySet();
+      requireAllRun(cluster, brokers);
       brokers.forEach(id -> lines.addAll(statusOf(id, () -> cluster.connection(id))));
       controllersOf(cluster)
           .forEach(
@@ -75,6 +77,15 @@ record RunningCluster(String servers, Path authority, String nodePassword) {
               });
     }
     return lines;
+  }
+
+  private static void requireAllRun(Cluster cluster, Set<Integer> running) {
+    var request = new DescribeClusterRequest().includeFencedBrokers(true);
+    for (var broker : cluster.askAny(request, DescribeClusterResponse.class).brokers()) {
+      if (!running.contains(broker.brokerId())) {
+        throw new ClientException("node %d: it is down".formatted(broker.brokerId()));
+      }
+    }
   }
 
   private static List<String> statusOf(int node, Supplier<BrokerConnection> connection) {

@@ -119,6 +119,12 @@ public final class SecureCommand implements Callable<Integer> {
     this.image = image;
   }
 
+  /** The names and addresses in a node's certificate; none if the file is missing. */
+  public static List<String> hostsOf(Path certificate)
+      throws IOException, GeneralSecurityException {
+    return SecurityFolder.hostsOf(certificate);
+  }
+
   @Override
   public Integer call() {
     Path file = config == null ? home().resolve("config").resolve("server.properties") : config;
@@ -185,7 +191,7 @@ public final class SecureCommand implements Callable<Integer> {
       console
           .out()
           .println(
-              "From its next start on, this node wants a login from everybody. Do the same for each node, and restart them one by one.");
+              "From its next start on, this node wants a login from everybody. Do the same for each node, or distribute these settings. Then restart the nodes one by one.");
     }
   }
 
@@ -193,7 +199,10 @@ public final class SecureCommand implements Callable<Integer> {
       SecurityFolder folder, BrokerConfig started, Path authorityName, boolean isOpen)
       throws IOException {
     var changes = new LiveChanges(folder, started, Optional.ofNullable(servers), console.out());
-    if (rotated == Account.nodes) {
+    if (rotated == Account.nodes && isOpen) {
+      throw new ClientException(
+          "clients without a login are still served. End that first, with barnabas secure --finish");
+    } else if (rotated == Account.nodes) {
       changes.rotateNodes();
     } else if (rotated == Account.admin) {
       changes.rotateAdmin(authorityName);
@@ -265,6 +274,12 @@ public final class SecureCommand implements Callable<Integer> {
       secured.requireApplicable();
     } else if (keepsOpen && !isKeptOpen(settings)) {
       throw new ClientException(file + " is secured already, and --keep-open would open it again");
+    } else if (settings.config().sets(SecurityFiles.NODE_PASSWORDS)
+        && !Files.exists(folder.nodePasswords())) {
+      // The first password could be derived again, but a rotation may have retired it.
+      throw new ClientException(
+          folder.nodePasswords()
+              + " is missing. Copy it from another node. If none has it, write a long random password into it");
     }
     if (folder.renewAuthority()) {
       console
@@ -322,6 +337,19 @@ public final class SecureCommand implements Callable<Integer> {
         .out()
         .println("The certificate in " + folder.broker() + " is new. Passwords stay as they are.");
     BrokerConfig present = settings.config();
+    Map<String, String> logins =
+        folder
+            .password()
+            .filter(_ -> isKeptOpen(settings))
+            .map(it -> SecuredSettings.adminLogins(present, it))
+            .orElse(Map.of());
+    if (!logins.isEmpty()) {
+      settings.add(logins, folder.owners());
+      console
+          .out()
+          .println(
+              "The settings had another password for admin than this folder, and now have the folder's. Restart the node.");
+    }
     Optional<String> exposure = present.cluster().zooKeeper().flatMap(ZooKeeperSettings::exposure);
     if (exposure.isPresent()) {
       throw new ClientException("the cluster is not secure, because " + exposure.get());

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,6 +34,8 @@ record SecuredSettings(BrokerConfig config, String host, boolean keepsOpen) {
   private static final SecurityProtocol SECURED = SecurityProtocol.SASL_SSL;
   private static final String SUPER_USERS = "super.users";
   private static final String ANONYMOUS = "User:ANONYMOUS";
+  private static final Pattern ADMIN_PASSWORD =
+      Pattern.compile("(?<=ScramLoginModule required username=\"admin\" password=\")[^\"]*");
 
   /** Throws where these settings would leave a door open. */
   void requireProtectedMetadata() {
@@ -125,6 +128,23 @@ record SecuredSettings(BrokerConfig config, String host, boolean keepsOpen) {
     String superUsers = settings.getOrDefault(SUPER_USERS, superUsers(config));
     settings.put(SUPER_USERS, with(superUsers, ";", "User:" + SecurityFiles.NODE_USER));
     settings.put(SecurityFiles.NODE_PASSWORDS, passwords.toString());
+  }
+
+  /** Returns the JAAS settings that change if admin has this password, as after a copied folder. */
+  static Map<String, String> adminLogins(BrokerConfig config, String password) {
+    Map<String, String> changed = new TreeMap<>();
+    config
+        .layers()
+        .statics()
+        .forEach(
+            (name, text) -> {
+              String wanted =
+                  ADMIN_PASSWORD.matcher(text).replaceFirst(Matcher.quoteReplacement(password));
+              if (name.endsWith(".sasl.jaas.config") && !wanted.equals(text)) {
+                changed.put(name, wanted);
+              }
+            });
+    return changed;
   }
 
   /** Returns the settings that end {@link #keepsOpen}. */

@@ -198,10 +198,14 @@ record SecurityFolder(Path path, Path home, Ownership owners) {
 
   /** The names in the broker's present certificate, which a renewal keeps. */
   List<String> certifiedHosts() throws IOException, GeneralSecurityException {
-    if (!Files.exists(broker())) {
+    return hostsOf(broker());
+  }
+
+  static List<String> hostsOf(Path certificate) throws IOException, GeneralSecurityException {
+    if (!Files.exists(certificate)) {
       return List.of();
     }
-    X509Certificate present = new PemText(pem(broker())).certificates().getFirst();
+    X509Certificate present = new PemText(pem(certificate)).certificates().getFirst();
     return Stream.ofNullable(present.getSubjectAlternativeNames())
         .flatMap(Collection::stream)
         .map(name -> name.get(1).toString().replace("0:0:0:0:0:0:0:1", "::1"))

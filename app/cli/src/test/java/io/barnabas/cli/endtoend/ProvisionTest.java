@@ -52,11 +52,11 @@ class ProvisionTest {
     try (TestBroker broker = TestBroker.start(folder.resolve("data"), settings)) {
       broker.run(
           ConfigsCommand::new, "--alter --user manual --add-config SCRAM-SHA-512=[password=x]");
-      provision(broker, "added", KEPT);
       provision(broker, "kept", KEPT);
+      provision(broker, "added", KEPT, "--earlier-users=forget");
 
-      provision(broker, "ann", KEPT, "--prune", "--keep=kept");
-      provision(broker, "ann", KEPT, "--prune");
+      provision(broker, "ann", KEPT);
+      provision(broker, "ann", KEPT, "--earlier-users=delete");
 
       assertThat(broker.run(ConfigsCommand::new, "--describe --entity-type users").out())
           .contains("'ann'", "'kept'", "'manual'")

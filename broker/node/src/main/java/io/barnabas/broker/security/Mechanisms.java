@@ -164,6 +164,9 @@ final class Mechanisms {
     Optional.ofNullable(own.user()).ifPresent(configuredUsers::add);
     Function<String, @Nullable ScramCredential> credentials =
         user -> {
+          if (bootstrap.nodes().isPresent() && user.equals(SecurityFiles.NODE_USER)) {
+            return null; // a super user, whose passwords are only in the nodes' file
+          }
           ScramCredential known = image.get().users().find(user, scram);
           boolean isRevoked =
               bootstrap.wasCreated(user, scram)
@@ -181,8 +184,7 @@ final class Mechanisms {
     return new Mechanism(
         () -> new ScramServer(scram, overSasl, tokens::find, Nonces.next()),
         (user, password) -> {
-          boolean isOfNodes = bootstrap.nodes().isPresent() && user.equals(SecurityFiles.NODE_USER);
-          ScramCredential known = isOfNodes ? null : credentials.apply(user);
+          ScramCredential known = credentials.apply(user);
           return known != null && known.matches(password);
         });
   }

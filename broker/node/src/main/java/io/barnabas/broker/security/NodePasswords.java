@@ -89,6 +89,10 @@ final class NodePasswords {
     return false;
   }
 
+  boolean isRotating() {
+    return loaded.passwords().size() > 1;
+  }
+
   List<ScramCredential> credentials(ScramMechanism mechanism) {
     Loaded now = loaded;
     return now.credentials()

@@ -29,7 +29,7 @@ public final class OpenClients {
   /** Nodes come without a login until their own restart, and need nothing after it. */
   private static final Pattern OF_NODE =
       Pattern.compile(
-          "client id ((raft|broker)-\\d+|(to-)?controller|connection-probe|console|doctor|readiness|release-check)\\)$");
+          "client id ((raft|broker)-\\d+|(to-)?controller|connection-probe|console|doctor|readiness|release-check|schema-registry)\\)$");
 
   private final LongSupplier monotonicNs;
 
@@ -107,7 +107,9 @@ public final class OpenClients {
               if (use.connections() == 0 && OF_NODE.matcher(client).find()) {
                 return;
               }
-              if (use.connections() > 0 || ago.compareTo(STILL_THERE) < 0) {
+              // The operator's own doctor and rolling restart must not hold up --finish.
+              boolean isOwnTool = client.endsWith("client id barnabas-cli)");
+              if (use.connections() > 0 || (!isOwnTool && ago.compareTo(STILL_THERE) < 0)) {
                 present.add(TaskStatus.OPEN_CLIENT + client);
               } else {
                 past.add(

@@ -133,6 +133,11 @@ public final class SecuredNetwork implements Network, AutoCloseable {
           .flatMap(ZooKeeperSettings::exposure)
           .ifPresent(it -> findings.add(TaskStatus.RISK + it + "."));
     }
+    if (bootstrapUsers().nodes().filter(NodePasswords::isRotating).isPresent()) {
+      findings.add(
+          TaskStatus.RISK
+              + "it still accepts the nodes' old password. Run barnabas secure --finish, and copy security/node-passwords to every node.");
+    }
     if (encrypted.values().stream().anyMatch(TlsTransport::servesPlaintext)) {
       findings.add(TaskStatus.KEPT_OPEN);
       findings.addAll(openClients.findings());

@@ -70,7 +70,9 @@ public record CertificateStatus(
     String when =
         hasExpired()
             ? "expired at " + expiry
-            : "expires in %d days, at %s".formatted(left.toDays(), expiry);
+            : "expires in %s, at %s"
+                .formatted(
+                    left.toDays() < 2 ? left.toHours() + " h" : left.toDays() + " days", expiry);
     return "the certificate %s of the listener %s %s. Replace it, or run barnabas secure again if that has made it."
         .formatted(subject, listener, isUsable || hasExpired() ? when : "is not valid yet");
   }

@@ -81,7 +81,8 @@ public final class ClusterZnodes {
       Stream.concat(
               Stream.concat(
                       ROOTS.stream(),
-                      Stream.of("/cluster", "/controller", "/controller_epoch", "/feature"))
+                      Stream.of(
+                          "/cluster", "/consumers", "/controller", "/controller_epoch", "/feature"))
                   .map(path -> path.replaceFirst("(?<=.)/.*", ""))
                   .filter(path -> !path.equals("/config")),
               Stream.of("/config"))

@@ -26,9 +26,13 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Asks a real ensemble. It puts the chroot before each path itself, so that it can make it too. */
 final class Session implements Znodes {
+  private static final Logger log = LoggerFactory.getLogger(Session.class);
+
   /** A server holds all its clients back when a thousand requests wait. */
   private static final int MAX_IN_FLIGHT = 500;
 
@@ -175,7 +179,11 @@ final class Session implements Znodes {
 
   @Override
   public void protect(List<String> roots) {
-    if (!settings.protectsZnodes() || !isOpenToAll(roots.getLast())) {
+    if (!settings.protectsZnodes()) {
+      return;
+    }
+    protectTop(roots);
+    if (!isOpenToAll(roots.getLast())) {
       return;
     }
     List<String> paths = new ArrayList<>();
@@ -186,6 +194,34 @@ final class Session implements Znodes {
               .flatMap(it -> it.getValue().stream().map(name -> it.getKey() + "/" + name))
               .toList();
     }
+    setRights(paths);
+  }
+
+  /** ZooKeeper checks the creation and deletion of a znode on its parent. */
+  private void protectTop(List<String> roots) {
+    String top = chroot.isEmpty() ? "/" : "";
+    if (!isOpenToAll(top)) {
+      return;
+    }
+    List<String> foreign =
+        children(List.of(top), _ -> false).getOrDefault(top, List.of()).stream()
+            .filter(
+                it ->
+                    chroot.isEmpty()
+                        && !it.equals("zookeeper")
+                        && !it.equals("migration")
+                        && !roots.contains("/" + it))
+            .toList();
+    if (foreign.isEmpty()) {
+      setRights(List.of(top));
+    } else {
+      log.warn(
+          "Anybody can create and delete znodes in ZooKeeper's root, which stays open because other programs have {} there. Protect it with setAcl in zookeeper-shell.sh",
+          foreign);
+    }
+  }
+
+  private void setRights(List<String> paths) {
     askAll(
         paths,
         (path, answer) ->

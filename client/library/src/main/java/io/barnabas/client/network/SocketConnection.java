@@ -34,6 +34,7 @@ final class SocketConnection implements OutboundConnection {
   private @Nullable SocketChannel socket;
   private @Nullable SelectionKey key;
   private @Nullable IOException firstFailure;
+  private boolean isEstablished;
   private boolean isFlushDue;
   private boolean isClosed;
 
@@ -102,6 +103,7 @@ final class SocketConnection implements OutboundConnection {
   private void onReady(SocketChannel ready) {
     try {
       if (ready.isOpen() && ready.finishConnect()) {
+        isEstablished = true;
         untried.clear();
         firstFailure = null;
         read(ready);
@@ -154,6 +156,11 @@ final class SocketConnection implements OutboundConnection {
       isFlushDue = true;
       shard.execute(this::flush);
     }
+  }
+
+  @Override
+  public boolean isEstablished() {
+    return isEstablished;
   }
 
   private void flush() {

@@ -7,6 +7,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.PKIXReason;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
@@ -52,6 +53,15 @@ final class ExplainingTrustManager extends X509ExtendedTrustManager {
       return new CertificateException(
           "the certificate is issued by %s, which is not trusted. Set ssl.truststore.location to a trust store with that authority"
               .formatted(issuer),
+          refusal);
+    }
+    if (refusal.getCause() instanceof CertPathValidatorException invalid
+        && invalid.getReason() == CertPathValidatorException.BasicReason.EXPIRED) {
+      X509Certificate first =
+          Stream.of(chain).min(Comparator.comparing(X509Certificate::getNotAfter)).orElseThrow();
+      return new CertificateException(
+          "the certificate %s expired at %s. Replace it on that machine"
+              .formatted(first.getSubjectX500Principal(), first.getNotAfter().toInstant()),
           refusal);
     }
     if (String.valueOf(refusal.getMessage()).matches("No (subject alternative|name matching).*")) {

@@ -12,14 +12,31 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 
 /** A client for the console's HTTP API. Single quotes in request bodies stand for double quotes. */
-public record ConsoleApi(String url) {
+public record ConsoleApi(String url, String cookie) {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  public ConsoleApi(String url) {
+    this(url, "visitor=new");
+  }
+
+  /** Gives the console its first password, and returns a client that is logged in. */
+  ConsoleApi withFirstPassword() {
+    var response =
+        send(
+            "POST",
+            "/api/password",
+            "{\"password\":\"wonderland\"}",
+            HttpResponse.BodyHandlers.ofString());
+    return new ConsoleApi(
+        url, response.headers().firstValue("Set-Cookie").orElseThrow().split(";", 2)[0]);
+  }
 
   public <T> HttpResponse<T> send(
       String method, String path, String body, HttpResponse.BodyHandler<T> handler) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(url + path))
+            .header("Cookie", cookie)
             .method(method, HttpRequest.BodyPublishers.ofString(body))
             .build();
     return HTTP.sendAsync(request, handler).join();

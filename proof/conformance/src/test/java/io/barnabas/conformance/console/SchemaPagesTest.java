@@ -54,6 +54,7 @@ class SchemaPagesTest {
   private static RegistryApi registry;
   private static KafkaProducer<byte[], byte[]> producer;
   private static ConsoleApi own;
+  private static ConsoleApi ofOther;
   private static int orderId;
 
   @BeforeAll
@@ -87,6 +88,7 @@ class SchemaPagesTest {
                 Map.of()),
             Site.DIRECT,
             List.of());
+    ofOther = new ConsoleApi(other.url()).withFirstPassword();
     addCluster("outside", registry.url());
     addCluster("down", "http://ann:s3cret@localhost:" + Ports.free());
     addCluster("none", "");
@@ -101,16 +103,17 @@ class SchemaPagesTest {
 
   private static void addCluster(String name, String registryUrl) {
     assertThat(
-            new ConsoleApi(other.url())
-                .post(
-                    "/api/clusters",
-                    "{'name':'%s','servers':'%s','settings':'schema.registry.url=%s'}"
-                        .formatted(name, broker.broker().bootstrapServers(), registryUrl)))
+            ofOther.post(
+                "/api/clusters",
+                "{'name':'%s','servers':'%s','settings':'schema.registry.url=%s'}"
+                    .formatted(name, broker.broker().bootstrapServers(), registryUrl)))
         .contains("done");
   }
 
   private static ConsoleApi console(String name) {
-    return name.equals("own") ? own : new ConsoleApi(other.url() + "/api/clusters/" + name);
+    return name.equals("own")
+        ? own
+        : new ConsoleApi(other.url() + "/api/clusters/" + name, ofOther.cookie());
   }
 
   /** The values have 1, 7, 20, 300, 4000 and 50 cents. */
@@ -284,7 +287,7 @@ class SchemaPagesTest {
                 assertThat(it)
                     .contains("the schema registry at http://localhost:")
                     .doesNotContain("s3cret"));
-    assertThat(new ConsoleApi(other.url()).get("/api/clusters")).doesNotContain("s3cret");
+    assertThat(ofOther.get("/api/clusters")).doesNotContain("s3cret");
   }
 
   @Test

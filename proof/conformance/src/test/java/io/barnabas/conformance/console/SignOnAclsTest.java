@@ -192,9 +192,10 @@ class SignOnAclsTest {
                 post("/api/users/guest-otto", cookie, "{'role':'GUEST'}"),
                 post("/api/users/Group:visitors", cookie, "{'role':'GUEST'}"),
                 post("/api/acls", cookie, acl.formatted("Group:visitors")),
-                post("/api/acls/delete", cookie, acl.formatted("User:otto")),
                 post("/api/quotas", cookie, quota.formatted("guest-otto"))))
         .allSatisfy(it -> assertThat(it.statusCode()).as(it.body()).isEqualTo(200));
+    assertThat(post("/api/acls/delete", cookie, acl.formatted("User:otto")).body())
+        .contains("no such ACL");
   }
 
   @ParameterizedTest

@@ -102,6 +102,7 @@ class SignOnTest {
     browser.click("Add user");
     browser.type("name", "group: devs");
     browser.choose("role", "DEVELOPER");
+    browser.clickOn("//input[@name = 'close']");
     browser.submit("Save");
     browser.await("//tr[td = 'Group:devs']");
     call("POST", "/api/users/scram", "{'password':'wonderland'}");

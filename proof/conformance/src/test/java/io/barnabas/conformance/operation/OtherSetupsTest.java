@@ -156,6 +156,7 @@ class OtherSetupsTest {
 
       PageCommands.under("docs/security.md", "## Secure a cluster")
           .forEach(line -> machines.type(patient(line)));
+      rotateOverSsh(machines);
       PageCommands.under("docs/operations/upgrades.md", "## Rolling upgrade")
           .forEach(line -> machines.type(patient(line) + LOGIN));
 
@@ -167,6 +168,20 @@ class OtherSetupsTest {
                       + LOGIN))
           .contains("before\n");
     }
+  }
+
+  /** Each step that checks the cluster fails unless the step before has reached every host. */
+  private static void rotateOverSsh(Machines machines) throws IOException {
+    String secure = "bin/barnabas secure --bootstrap-server kafka1:9092 ";
+    machines.type(secure + "--rotate nodes");
+    machines.type("bin/barnabas secure");
+    assertThat(machines.type(cluster("distribute")))
+        .contains(
+            "kafka3: has the new config/security/broker.pem",
+            "kafka3: has the new config/security/node-passwords");
+    machines.type("for try in $(seq 20); do " + secure + "--finish && exit; sleep 1; done; false");
+    machines.type(cluster("distribute"));
+    machines.type(secure + "--rotate admin");
   }
 
   private static String patient(String line) {

@@ -43,10 +43,16 @@ class LiveSecuringTest {
     Load open = new Load("open", "", "");
 
     nodes.succeeded(0, "bin/barnabas secure --keep-open");
+    nodes.succeeded(1, "bin/barnabas secure --keep-open"); // too early: without the folder
     nodes.share("security");
-    nodes.succeeded(1, "bin/barnabas secure --keep-open");
+    assertThat(nodes.succeeded(1, "bin/barnabas secure --keep-open")).contains("another password");
     nodes.succeeded(2, "bin/barnabas secure --keep-open");
     nodes.restart(0);
+    String subjects = "curl -sS --noproxy '*' localhost:%d/subjects".formatted(nodes.port(0) + 4);
+    Eventually.holds(
+        () -> nodes.typed(0, subjects).output().equals("[]"), () -> nodes.typed(0, subjects));
+    assertThat(nodes.typed(0, "bin/barnabas secure --rotate nodes").errors())
+        .contains("End that first");
     assertThat(nodes.typed(0, "bin/barnabas secure --finish").errors())
         .contains("nothing was changed");
     nodes.restart(1);
@@ -88,6 +94,14 @@ class LiveSecuringTest {
         () -> nodes.typed(0, "bin/barnabas secure --finish"));
     nodes.share("security/node-passwords");
     assertThat(nodes.succeeded(2, "cat config/security/node-passwords")).doesNotContain(oldNodes);
+
+    assertThat(
+            nodes
+                .typed(
+                    2,
+                    "mv config/security/node-passwords aside; bin/barnabas secure; mv aside config/security/node-passwords")
+                .errors())
+        .contains("node-passwords is missing");
 
     nodes.succeeded(1, "bin/barnabas secure --rotate admin");
     assertThat(nodes.typed(0, "bin/kafka-topics.sh 2>&1 --list" + AS_ADMIN).output())

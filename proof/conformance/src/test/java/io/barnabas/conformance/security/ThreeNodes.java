@@ -19,8 +19,8 @@ final class ThreeNodes implements AutoCloseable {
 
   private final List<Layout> homes = new ArrayList<>();
 
-  /** Four for each node: clients, controller, probes and console. */
-  private final int firstPort = Ports.free(12);
+  /** Five for each node: clients, controller, probes, console and registry. */
+  private final int firstPort = Ports.free(15);
 
   ThreeNodes(Path folder) throws IOException {
     for (int id : ALL) {
@@ -37,14 +37,22 @@ final class ThreeNodes implements AutoCloseable {
           controller.quorum.auto.join.enable=true
           metrics.port=%d
           console.port=%d
+          schema.registry.port=%d
           offsets.topic.num.partitions=1
           """
-              .formatted(id, port(id), port(id) + 1, port(0) + 1, port(id) + 2, port(id) + 3));
+              .formatted(
+                  id,
+                  port(id),
+                  port(id) + 1,
+                  port(0) + 1,
+                  port(id) + 2,
+                  port(id) + 3,
+                  port(id) + 4));
     }
   }
 
   int port(int id) {
-    return firstPort + 4 * id;
+    return firstPort + 5 * id;
   }
 
   String console(int id) {

@@ -94,6 +94,16 @@ class SecuredEnsembleTest {
           .hasMessageContaining("NOAUTH");
       assertThatThrownBy(() -> cluster.ensemble().text("/config/users/ann"))
           .hasMessageContaining("NOAUTH");
+      assertThatThrownBy(
+              () ->
+                  cluster
+                      .ensemble()
+                      .ask(
+                          znodes -> {
+                            znodes.ensure("/migration", "");
+                            return true;
+                          }))
+          .hasMessageContaining("NOAUTH");
       assertThatThrownBy(() -> cluster.ensemble().ask(Admission::nextBrokerNumber))
           .hasMessageContaining("NOAUTH");
     }

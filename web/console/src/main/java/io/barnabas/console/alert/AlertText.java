@@ -80,7 +80,10 @@ final class AlertText {
           "This node has dropped %2$,d log or audit lines: their disk is full, failing or too slow.";
       case CONTROLLER_DOWN -> "Controller %1$s is down: it does not fetch from the active one.";
       case DISK_FILLS -> "Low disk space: log directory %1$s has %2$d%% free.";
-      case CERTIFICATE_EXPIRING -> "The certificate %1$s of this node expires in %3$s, at %4$s.";
+      case CERTIFICATE_EXPIRING ->
+          finding.seconds() == 0
+              ? "The certificate %1$s of this node must be replaced."
+              : "The certificate %1$s of this node expires in %3$s, at %4$s.";
       case CERTIFICATE_EXPIRED ->
           "The certificate %1$s of this node expired at %4$s. Clients can't connect.";
       case DISK_SLOW -> "Slow disk: syncs in log directory %1$s take 200 ms or more.";
@@ -124,7 +127,8 @@ final class AlertText {
           case LOG_LINES_DROPPED -> "this node no longer drops log or audit lines.";
           case CONTROLLER_DOWN -> "controller %1$s is no longer down.";
           case DISK_FILLS -> "log directory %1$s has enough free space.";
-          case CERTIFICATE_EXPIRING, CERTIFICATE_EXPIRED -> "the certificate %1$s was replaced.";
+          case CERTIFICATE_EXPIRING -> "the certificate %1$s was replaced.";
+          case CERTIFICATE_EXPIRED -> "this node no longer presents the expired certificate %1$s.";
           case DISK_SLOW -> "log directory %1$s is no longer slow.";
           case NEAR_LIMIT ->
               DiskLimitCheck.checks(finding)

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
  */
 final class Distribution {
   private static final long MB = 1_000_000;
+  private static final String NOTE = "note=";
 
   private final Fleet fleet;
   private final Release release;
@@ -83,7 +84,12 @@ final class Distribution {
             host,
             out -> release.pack(out, bytes -> fleet.say(host, bytes / MB + " MB are copied")),
             "receive");
-    fleet.ssh().run(host, "accept");
+    fleet
+        .ssh()
+        .run(host, "accept", release.certifies(host.name()) ? "named" : "unnamed")
+        .lines()
+        .filter(line -> line.startsWith(NOTE))
+        .forEach(line -> fleet.say(host, line.substring(NOTE.length())));
   }
 
   private void configure(Seat seat, String clusterId) {

@@ -6,6 +6,7 @@ import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.HostDefaults;
 import io.barnabas.config.InvalidConfigException;
 import io.barnabas.config.Listener.SecurityProtocol;
+import io.barnabas.config.OpenListeners;
 import io.barnabas.config.PropertiesText;
 import java.util.HashMap;
 import java.util.List;
@@ -103,10 +104,13 @@ record Installation(Host host, Map<String, String> facts, String settings) {
     return !isNew() && setting("process.roles").isEmpty() && setting("zookeeper.connect").isEmpty();
   }
 
+  /** Whether it refuses a client that has no settings. */
   boolean isSecured() {
     return config().listeners().advertised().stream()
         .limit(1)
-        .anyMatch(it -> it.protocol() != SecurityProtocol.PLAINTEXT);
+        .map(it -> it.protocol())
+        .anyMatch(
+            it -> it != SecurityProtocol.PLAINTEXT && !OpenListeners.isKeptOpen(config(), it));
   }
 
   /** Where clients reach it; nowhere if it is only a controller. */

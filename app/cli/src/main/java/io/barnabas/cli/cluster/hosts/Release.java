@@ -1,11 +1,13 @@
 package io.barnabas.cli.cluster.hosts;
 
+import io.barnabas.cli.secure.SecureCommand;
 import io.barnabas.client.ClientException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -37,6 +39,16 @@ record Release(Path home) {
 
   String config(String name) {
     return new TextFile(home.resolve("config").resolve(name)).readProperties();
+  }
+
+  /** Whether its certificate, if {@code barnabas secure} has made one, is valid for a host. */
+  boolean certifies(String host) {
+    try {
+      return SecureCommand.hostsOf(home.resolve("config/security/broker.pem")).stream()
+          .anyMatch(host::equalsIgnoreCase);
+    } catch (IOException | GeneralSecurityException e) {
+      throw new ClientException("can't read config/security/broker.pem: " + e, e);
+    }
   }
 
   /**

@@ -40,15 +40,40 @@ receive() {
   tar -xof - -C incoming || { rm -rf incoming; exit 1; }
 }
 
+# accept CERTIFICATE: "named" if the release's certificate names this host.
 accept() {
   touch incoming/libs/complete
   said=$(incoming/bin/barnabas --version) || fail "the release does not run here: is it for this system and processor?"
   echo "$said" | cut -d ' ' -f 2 > incoming/libs/version
   rm -rf incoming/config/server.properties discarded
+  update_security "$1"
   [ ! -e next ] || mv next discarded
   mv incoming next
   rm -rf discarded
   activate
+}
+
+# A running node reads these files by itself. An older file, or one of another CA, could cut it off.
+update_security() {
+  [ -d config/security ] && [ -d incoming/config/security ] || return 0
+  if [ -e config/security/ca-key.pem ] && ! cmp -s config/security/ca-key.pem incoming/config/security/ca-key.pem; then
+    echo "note=keeps its folder config/security, which has another CA"
+    return 0
+  fi
+  for file in incoming/config/security/*; do
+    own=config/security/$(basename "$file")
+    if [ ! -f "$file" ] || cmp -s "$file" "$own"; then
+      continue
+    elif [ -e "$own" ] && [ -n "$(find "$own" -newer "$file")" ]; then
+      echo "note=keeps its $own, which is newer"
+    elif [ -e "$own" ] && [ "$own" = config/security/broker.pem ] && [ "$1" != named ]; then
+      echo "note=keeps its $own, because the new one does not name this host"
+    else
+      cp -p "$file" "$own.new"
+      mv "$own.new" "$own"
+      echo "note=has the new $own"
+    fi
+  done
 }
 
 # Scripts and settings that people have put beside ours stay.
