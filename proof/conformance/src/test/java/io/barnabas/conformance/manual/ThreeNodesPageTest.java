@@ -63,6 +63,10 @@ class ThreeNodesPageTest {
           .contains("WARNING", "--standalone");
       Files.move(folder.resolve("kafka1/data"), folder.resolve("kafka1/old"));
       assertThat(first.type("format")).doesNotContain("WARNING");
+      first
+          .beginWithPlaces(
+              "printf '%s\\n' default.replication.factor=3 min.insync.replicas=2 >> config/server.properties")
+          .awaitExit(0);
       first.type("kafka-server-start.sh");
       first.awaitReady();
       assertThat(run(first, 1, "kafka-topics.sh --list --bootstrap-server kafka1:9093"))
