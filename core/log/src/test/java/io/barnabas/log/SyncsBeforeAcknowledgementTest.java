@@ -45,6 +45,8 @@ class SyncsBeforeAcknowledgementTest {
     PartitionLog earlier = fixture.open(config, StartPoint.UNKNOWN);
     fixture.append(earlier, batch("begins the journal"));
     fixture.await(earlier.delete());
+    // The deletion has the journal replace its files, which costs syncs of its own.
+    fixture.world.runFor(600 * SYNC_NS);
     PartitionLog log = fixture.open(config, StartPoint.UNKNOWN);
     fixture.world.runFor(SYNC_NS);
     fixture.volume.slowSyncsBy(SYNC_NS);
