@@ -127,7 +127,12 @@ elif [ -n "$written" ]; then
     had='logins tls'
   }
 fi
-require_protection "$had" "$(cat "$release/ALLOW_REMOVING" 2> /dev/null)"
+allowed=$(cat "$release/ALLOW_REMOVING" 2> /dev/null || :)
+require_protection "$had" "$allowed"
+# The broker has a coarser check of its own.
+for word in $allowed; do
+  [[ $word == users.* ]] || { echo security.downgrade.enable=true >> "$settings"; break; }
+done
 
 if [[ $stored == "$prefix"* && $written ]]; then
   CLUSTER_ID=$stored
