@@ -89,24 +89,28 @@ class SecuredEnsembleTest {
       cluster.awaitAll();
       new Shop(cluster, 2).trade("monday");
 
-      assertThat(cluster.ensemble().text("/brokers/topics/orders")).contains("partitions");
-      assertThatThrownBy(() -> cluster.ensemble().text("/config/users"))
-          .hasMessageContaining("NOAUTH");
-      assertThatThrownBy(() -> cluster.ensemble().text("/config/users/ann"))
-          .hasMessageContaining("NOAUTH");
-      assertThatThrownBy(
-              () ->
-                  cluster
-                      .ensemble()
-                      .ask(
-                          znodes -> {
-                            znodes.ensure("/migration", "");
-                            return true;
-                          }))
-          .hasMessageContaining("NOAUTH");
-      assertThatThrownBy(() -> cluster.ensemble().ask(Admission::nextBrokerNumber))
-          .hasMessageContaining("NOAUTH");
+      assertStrangersAreKeptOut(cluster);
     }
+  }
+
+  private static void assertStrangersAreKeptOut(Installation cluster) throws Exception {
+    assertThat(cluster.ensemble().text("/brokers/topics/orders")).contains("partitions");
+    assertThatThrownBy(() -> cluster.ensemble().text("/config/users"))
+        .hasMessageContaining("NOAUTH");
+    assertThatThrownBy(() -> cluster.ensemble().text("/config/users/ann"))
+        .hasMessageContaining("NOAUTH");
+    assertThatThrownBy(
+            () ->
+                cluster
+                    .ensemble()
+                    .ask(
+                        znodes -> {
+                          znodes.ensure("/migration", "");
+                          return true;
+                        }))
+        .hasMessageContaining("NOAUTH");
+    assertThatThrownBy(() -> cluster.ensemble().ask(Admission::nextBrokerNumber))
+        .hasMessageContaining("NOAUTH");
   }
 
   private static void keytool(String line) throws IOException {
