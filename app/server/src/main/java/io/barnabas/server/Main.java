@@ -46,18 +46,16 @@ public final class Main {
 
   /** Runs a broker until the process is told to end. */
   public static void main(String[] arguments) {
-    AsciiDigits.install();
-    AddressCache.shorten();
-    Proxies.allowLoginForTunnels();
-    BrokerLogging logging = BrokerLogging.install();
-    Thread.setDefaultUncaughtExceptionHandler(Main::report);
+    BrokerLogging logging = prepareJvm();
     Systemd systemd = Systemd.of(System.getenv());
     ShutdownHook hook = ShutdownHook.install(systemd::stopping, logging::close);
+    ForeignFiles foreign = new ForeignFiles(List.of());
     try {
       BrokerConfig given = CommandLine.parse(List.of(arguments)).config(hostDefaults());
       List<String> warnings = new ArrayList<>(logging.configure(given.logging()));
       logging.keep(LogLevel.INFO, "Starting, process id " + ProcessHandle.current().pid());
       NodeDirectories directories = new NodeDirectories(given);
+      foreign = new ForeignFiles(directories.all().toList());
       RunHistory history = new RunHistory(directories, new SystemClock());
       BrokerConfig config = history.applyTo(given, hostDefaults(), installation());
       warnings.addAll(history.warnings());
@@ -105,12 +103,24 @@ public final class Main {
       strimzi.ifPresent(StrimziAgent::ready);
     } catch (RuntimeException | Error failure) {
       if (!hook.onAbandoned()) {
-        print(logging, LogLevel.ERROR, "Barnabas can't start: " + reason(failure));
+        print(
+            logging,
+            LogLevel.ERROR,
+            "Barnabas can't start: " + foreign.explain(failure, reason(failure)));
         logging.close();
         // Shards and disk threads may be running already.
         Runtime.getRuntime().halt(systemd.exitStatus(failure));
       }
     }
+  }
+
+  private static BrokerLogging prepareJvm() {
+    AsciiDigits.install();
+    AddressCache.shorten();
+    Proxies.allowLoginForTunnels();
+    BrokerLogging logging = BrokerLogging.install();
+    Thread.setDefaultUncaughtExceptionHandler(Main::report);
+    return logging;
   }
 
   /** Refuses bad settings and missing disks before any log is opened, and prints all warnings. */

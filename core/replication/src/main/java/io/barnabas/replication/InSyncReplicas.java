@@ -20,6 +20,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps account of a leader's followers, and of which are in sync. The set changes only by the
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * high watermark is safe whatever the answer is (KIP-497).
  */
 final class InSyncReplicas {
+  private static final Logger LOG = LoggerFactory.getLogger(InSyncReplicas.class);
   private static final Backoff RETRY = Backoff.fixed(500);
 
   /** Trouble of five seconds stays below it, although connections need time to recover. */
@@ -52,6 +55,7 @@ final class InSyncReplicas {
   private Assignment known;
   private int minInsyncReplicas;
   private int stuckChecks;
+  private int refusedInEpoch = -1;
   private @Nullable Proposal proposed;
 
   /**
@@ -117,10 +121,23 @@ final class InSyncReplicas {
     minInsyncReplicas = replicas;
   }
 
-  RefusedException tooFew() {
-    return new RefusedException(
-        ErrorCode.NOT_ENOUGH_REPLICAS,
-        "min.insync.replicas is %d, and %d are in sync".formatted(minInsyncReplicas, size()));
+  /** Refuses a write, and logs why once for each set. */
+  RefusedException tooFew(Replica replica) {
+    String why =
+        "min.insync.replicas is %d, and %d are in sync. Brokers %s are down or behind%s"
+            .formatted(
+                minInsyncReplicas,
+                size(),
+                followers().filter(it -> !isInSync(it)).toList(),
+                replica.terms().limitsSending()
+                    ? ", and the topic's leader.replication.throttled.replicas throttles their copying"
+                    : "");
+    if (refusedInEpoch != known.partitionEpoch()) {
+      refusedInEpoch = known.partitionEpoch();
+      LOG.warn(
+          "Partition {} refuses writes with acks=all: {}", replica.log().topicPartition(), why);
+    }
+    return new RefusedException(ErrorCode.NOT_ENOUGH_REPLICAS, why);
   }
 
   /** Whether there are fewer in sync than the topic wants, or than there are. */

@@ -55,6 +55,7 @@ public final class PartitionFollower implements Role {
   private boolean asked;
 
   private boolean hasCopied;
+  private boolean hasWarned;
   private boolean ended;
 
   PartitionFollower(Replica replica, ReplicaWorld world, Assignment assignment) {
@@ -309,10 +310,21 @@ public final class PartitionFollower implements Role {
     replica.noteReplicated(sizeBytes);
     if (isThrottled()) {
       limit().count(sizeBytes, world.shard().clock().monotonicNs());
+      warnOfThrottle();
     } else if (isArriving()) {
       long lag = leadersHighWatermark - log().logEndOffset();
       limit()
           .count(catchUp.gainedBytes(sizeBytes, offsets, lag), world.shard().clock().monotonicNs());
+    }
+  }
+
+  /** A throttle is meant for a reassignment, and is easily left on after it. */
+  private void warnOfThrottle() {
+    if (!hasWarned && !isArriving() && !limit().admits(world.shard().clock().monotonicNs())) {
+      hasWarned = true;
+      LOG.warn(
+          "Partition {} is out of sync, and follower.replication.throttled.rate holds it back. Unless that is meant, delete the topic's follower.replication.throttled.replicas",
+          log().topicPartition());
     }
   }
 

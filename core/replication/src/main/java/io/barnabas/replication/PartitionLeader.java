@@ -271,7 +271,7 @@ public final class PartitionLeader implements Role {
       return new RefusedException(
           ErrorCode.KAFKA_STORAGE_ERROR, "a write has failed in this leader epoch");
     }
-    return required == RequiredAcks.ALL && inSync.isBelowMinimum() ? inSync.tooFew() : null;
+    return required == RequiredAcks.ALL && inSync.isBelowMinimum() ? inSync.tooFew(replica) : null;
   }
 
   /** Tells followers of an append. */

@@ -13,8 +13,10 @@ import io.barnabas.protocol.message.DescribeClusterResponse;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,7 @@ final class Durability {
   private enum Risk {
     ONE_REPLICA(
         "Topics with one replica and no backup",
-        "They are lost with a disk: add replicas with kafka-reassign-partitions.sh."),
+        "They are lost with a disk: add replicas with barnabas cluster replicate."),
     MIN_ISR(
         "Replicated topics with min.insync.replicas=1",
         "New records may be on one broker only: use three replicas, and set it to 2."),
@@ -38,6 +40,9 @@ final class Durability {
         "Topics with unclean.leader.election.enable=true",
         "An election can lose acknowledged records."),
     PAGE_CACHE("Topics with durability=pagecache", "A power cut can lose acknowledged records."),
+    THROTTLED(
+        "Topics whose replication is throttled",
+        "A replica that falls behind may never catch up. Unless a reassignment runs, delete leader.replication.throttled.replicas and follower.replication.throttled.replicas from each, with kafka-configs.sh."),
     READ_ONLY(
         "Topics with read.only=true",
         "They refuse producers, as after a cutover to another cluster. To unlock one, delete that config with kafka-configs.sh."),
@@ -65,6 +70,9 @@ final class Durability {
 
   /** The largest batch that each broker takes. */
   private final Map<Integer, Long> batchLimits = new HashMap<>();
+
+  /** Has "leader" or "follower" if a broker limits the rate of that side. */
+  private final Set<String> throttledSides = new HashSet<>();
 
   /** The largest batch that every console and HTTP proxy of the brokers reads. */
   private long readLimit = Long.MAX_VALUE;
@@ -106,6 +114,9 @@ final class Durability {
         NodeFacts.in(cluster.ask(id, TaskStatus.request(id), DescribeClusterResponse.class))
             .ifPresent(it -> readLimit = Math.min(readLimit, it.readBytes()));
       }
+      Stream.of("leader", "follower")
+          .filter(it -> limit(values, it + ".replication.throttled.rate") < Long.MAX_VALUE)
+          .forEach(throttledSides::add);
       hasBackup &= is(values, "remote.backup.enable", "true");
     }
     return hasBackup;
@@ -128,6 +139,15 @@ final class Durability {
             name,
             isReplicated && is(values, "unclean.leader.election.enable", "true"));
         note(Risk.PAGE_CACHE, name, is(values, "durability", "pagecache"));
+        note(
+            Risk.THROTTLED,
+            name,
+            throttledSides.stream()
+                .anyMatch(
+                    it ->
+                        !values
+                            .getOrDefault(it + ".replication.throttled.replicas", "")
+                            .isBlank()));
         note(Risk.READ_ONLY, name, is(values, TopicLock.SETTING, "true"));
         long allowedBytes = Long.parseLong(values.getOrDefault("max.message.bytes", "0"));
         note(

@@ -3,6 +3,7 @@ package io.barnabas.cli.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.ToolRun;
+import io.barnabas.cli.configs.ConfigsCommand;
 import io.barnabas.cli.front.BarnabasCommand;
 import io.barnabas.cli.topics.TopicsCommand;
 import io.barnabas.environment.Defects;
@@ -93,6 +94,24 @@ class DoctorTest {
       assertThat(doctor(broker.server()).out().lines().filter(it -> it.contains("can't read")))
           .hasSize(isNamed ? 1 : 0)
           .allMatch(it -> it.contains("console or HTTP proxy can't read: 1 (large)."));
+    }
+  }
+
+  @Test
+  void aThrottleThatWasLeftOnIsNamed() {
+    try (TestBroker broker = TestBroker.start(folder)) {
+      broker.run(TopicsCommand::new, "--create --topic free");
+      broker.run(
+          TopicsCommand::new,
+          "--create --topic moved --config follower.replication.throttled.replicas=*");
+      assertThat(doctor(broker.server()).out()).doesNotContain("throttled");
+
+      broker.run(
+          ConfigsCommand::new,
+          "--alter --entity-type brokers --entity-name 1 --add-config follower.replication.throttled.rate=1000");
+
+      assertThat(doctor(broker.server()).out())
+          .contains("warning  Topics whose replication is throttled: 1 (moved).");
     }
   }
 

@@ -135,7 +135,9 @@ class ArchiveTest {
 
     Command.run("", List.of("chmod", "-R", "a-w", data.toString()));
     assertRefused(
-        archive.asNobody().run("", "kafka-server-start.sh", onSameData), "may not write to");
+        archive.asNobody().run("", "kafka-server-start.sh", onSameData),
+        "may not write to",
+        "chown -R");
   }
 
   @Test
