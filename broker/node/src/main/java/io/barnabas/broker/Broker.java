@@ -297,7 +297,11 @@ public final class Broker {
         member.logDirMoves()::alter,
         coordination,
         member.quorum(),
-        network::findings);
+        () ->
+            Stream.concat(
+                    member.features().diskOutlooks().stream().flatMap(it -> it.finding().stream()),
+                    network.findings().stream())
+                .toList());
   }
 
   /** A start that fails late leaves the directories as a stop does. */

@@ -49,7 +49,7 @@ public record BrokerParts(
     LogDirChange logDirChange,
     Coordination coordination,
     Optional<ActiveController> leader,
-    Supplier<List<String>> securityFindings)
+    Supplier<List<String>> otherFindings)
     implements NodeParts {
   @Override
   public Optional<QuorumStore> quorum() {
@@ -65,7 +65,7 @@ public record BrokerParts(
   List<String> findings() {
     return Stream.concat(
             UndecidedRetention.warning(image.get()).map(TaskStatus.RISK::concat).stream(),
-            securityFindings.get().stream())
+            otherFindings.get().stream())
         .toList();
   }
 

@@ -69,6 +69,11 @@ public final class StorageConfig {
     return values.longOf("log.disk.reserve.bytes");
   }
 
+  /** The most that this node's logs may hold together; -1 for no limit. */
+  public long nodeRetentionBytes() {
+    return values.longOf("log.retention.node.bytes");
+  }
+
   public long retentionCheckIntervalMs() {
     return values.longOf("log.retention.check.interval.ms");
   }

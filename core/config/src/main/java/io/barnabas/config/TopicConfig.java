@@ -2,6 +2,8 @@ package io.barnabas.config;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,21 @@ public final class TopicConfig {
   private static final List<String> TIMESTAMP_LIMITS =
       List.of("message.timestamp.before.max.ms", "message.timestamp.after.max.ms");
 
+  /** Unless they are chosen, these give way so that the retention limits hold. */
+  private static final List<String> FOLLOWING_RETENTION =
+      List.of("segment.bytes", "segment.ms", "file.delete.delay.ms");
+
+  /**
+   * Retention deletes whole segments. With the time between two checks, a limit holds within 25%.
+   */
+  private static final int SEGMENTS_PER_LIMIT = 5;
+
+  private static final long MIN_EARLY_MS = 1_000;
+
+  // Each segment of a tiered topic is an object in the bucket.
+  private static final long MIN_TIERED_BYTES = 16 << 20;
+  private static final long MIN_TIERED_MS = 600_000;
+
   private final ConfigValues values;
   private final int maxMessageBytes;
   private final MinInSync minInSync;
@@ -20,7 +37,11 @@ public final class TopicConfig {
   private final boolean compacted;
   private final boolean deleted;
 
-  private TopicConfig(ConfigValues values, boolean setsMinInSync) {
+  /** Those of {@link #FOLLOWING_RETENTION} that the operator has chosen. */
+  private final Set<String> chosen;
+
+  private TopicConfig(ConfigValues values, boolean setsMinInSync, Set<String> chosen) {
+    this.chosen = chosen;
     this.values = values;
     this.maxMessageBytes = values.intOf("max.message.bytes");
     this.minInSync = new MinInSync(setsMinInSync ? values.intOf("min.insync.replicas") : 0);
@@ -39,9 +60,19 @@ public final class TopicConfig {
    */
   public static TopicConfig resolve(ConfigLayers broker, Map<String, String> committed) {
     Map<String, String> overrides = ConfigTable.TOPIC.usable(committed);
+    ConfigValues values =
+        ConfigValues.parse(ConfigTable.TOPIC, name -> text(broker, overrides, name));
     return new TopicConfig(
-        ConfigValues.parse(ConfigTable.TOPIC, name -> text(broker, overrides, name)),
-        text(broker, overrides, "min.insync.replicas") != null);
+        values,
+        text(broker, overrides, "min.insync.replicas") != null,
+        FOLLOWING_RETENTION.stream()
+            .filter(name -> overrides.containsKey(name) || differs(inherited(broker, name), name))
+            .collect(Collectors.toUnmodifiableSet()));
+  }
+
+  /** Sample files of brokers, Kafka's among them, spell out the defaults. That is no choice. */
+  private static boolean differs(@Nullable String text, String name) {
+    return text != null && !text.strip().equals(ConfigTable.TOPIC.require(name).defaultValue());
   }
 
   /** The text that counts for a topic; null for the table's default. */
@@ -160,6 +191,28 @@ public final class TopicConfig {
     return values.longOf("segment.ms");
   }
 
+  /** The size at which a segment should roll for retention's sake; -1 if the size was chosen. */
+  public long earlySegmentBytes() {
+    if (chosen.contains("segment.bytes")) {
+      return -1;
+    }
+    return Math.min(
+        segmentBytes(), early(retentionBytes(), tiering().localRetentionBytes(), MIN_TIERED_BYTES));
+  }
+
+  /** The age at which a segment should roll for retention's sake; -1 for none. */
+  public long earlySegmentMs() {
+    long ms = early(retentionMs(), tiering().localRetentionMs(), MIN_TIERED_MS);
+    return chosen.contains("segment.ms") || ms == Long.MAX_VALUE ? -1 : Math.max(MIN_EARLY_MS, ms);
+  }
+
+  private long early(long limit, long localLimit, long minTiered) {
+    long early = deleted && limit >= 0 ? limit / SEGMENTS_PER_LIMIT : Long.MAX_VALUE;
+    return deleted && tiering().isEnabled() && localLimit >= 0
+        ? Math.min(early, Math.max(minTiered, localLimit / SEGMENTS_PER_LIMIT))
+        : early;
+  }
+
   public long segmentJitterMs() {
     return values.longOf("segment.jitter.ms");
   }
@@ -204,8 +257,15 @@ public final class TopicConfig {
     return values.doubleOf("min.cleanable.dirty.ratio");
   }
 
+  /**
+   * Under a size limit it is 0 unless chosen, because a burst's deleted files would fill the disk.
+   */
   public long fileDeleteDelayMs() {
-    return values.longOf("file.delete.delay.ms");
+    boolean hasSizeLimit =
+        early(retentionBytes(), tiering().localRetentionBytes(), 0) < Long.MAX_VALUE;
+    return hasSizeLimit && !chosen.contains("file.delete.delay.ms")
+        ? 0
+        : values.longOf("file.delete.delay.ms");
   }
 
   public long flushMessages() {

@@ -38,9 +38,22 @@ public record LogConfig(
    * @param jitterMs {@code segment.jitter.ms}
    * @param indexIntervalBytes {@code index.interval.bytes}
    * @param indexBytes {@code segment.index.bytes}
+   * @param earlyBytes where a segment should end, so that retention holds; -1 for no early end
+   * @param earlyMs the same by the clock
    */
   public record Segments(
-      int bytes, long ms, long jitterMs, int indexIntervalBytes, int indexBytes) {}
+      int bytes,
+      long ms,
+      long jitterMs,
+      int indexIntervalBytes,
+      int indexBytes,
+      long earlyBytes,
+      long earlyMs) {
+    /** Segments that never end early. */
+    public Segments(int bytes, long ms, long jitterMs, int indexIntervalBytes, int indexBytes) {
+      this(bytes, ms, jitterMs, indexIntervalBytes, indexBytes, -1, -1);
+    }
+  }
 
   /** When the active segment is to be sealed by age: in time to be compacted as well. */
   public long sealAfterMs() {

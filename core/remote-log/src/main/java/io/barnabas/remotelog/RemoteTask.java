@@ -38,6 +38,11 @@ final class RemoteTask {
   private boolean isWoken;
   private boolean isEnded;
   private boolean isAskedToConfirm;
+  private long earlyOffset;
+
+  /** Whether this round offloads more than the local retention asks for. */
+  private boolean isEarly;
+
   private @Nullable String trouble;
   private @Nullable String heldMove;
 
@@ -168,7 +173,9 @@ final class RemoteTask {
         .thenCompose(
             _ ->
                 log.terms().offloads()
-                    ? log.tier().endOfOffloadable(limits.ms(), limits.bytes())
+                    ? log.tier()
+                        .endOfOffloadable(limits.ms(), limits.bytes())
+                        .thenApply(this::withEarly)
                     : CompletableFuture.completedStage(0L))
         .thenCompose(
             due -> {
@@ -183,6 +190,16 @@ final class RemoteTask {
               }
               return (isWanted ? follow(due) : Stages.done()).thenApply(_ -> false);
             });
+  }
+
+  /** Has the next rounds offload the segments below an offset, to free disk space. */
+  void offloadEarly(long offset) {
+    earlyOffset = Math.max(earlyOffset, offset);
+  }
+
+  private long withEarly(long due) {
+    isEarly = earlyOffset > due;
+    return Math.max(due, Math.min(earlyOffset, log.local().highWatermark()));
   }
 
   private long state() {
@@ -275,9 +292,18 @@ final class RemoteTask {
     }
     long covered = log.commonEnd(log.summary().head(), log.local().writtenOffset());
     long before = log.local().logStartOffset();
+    long end = Math.min(due, covered);
+    if (isEarly && end > before) {
+      return ending
+          .flagIncomplete()
+          .thenCompose(
+              _ ->
+                  log.tier()
+                      .deleteSegmentsBelow(
+                          end, "disk space is short; they stay readable in remote storage"));
+    }
     return log.tier()
-        .deleteSegmentsBelow(
-            Math.min(due, covered), "local retention; they stay readable in remote storage")
+        .deleteSegmentsBelow(end, "local retention; they stay readable in remote storage")
         .thenCompose(
             _ -> log.local().logStartOffset() > before ? ending.flagComplete() : Stages.done());
   }

@@ -25,7 +25,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -207,7 +206,7 @@ public final class TieredLog extends RemoteLog {
     return all;
   }
 
-  private RemoteReader reader() {
+  RemoteReader reader() {
     if (reader == null) {
       reader = new RemoteReader(this);
     }
@@ -233,52 +232,12 @@ public final class TieredLog extends RemoteLog {
 
   @Override
   public CompletionStage<Optional<TimestampedOffset>> offsetForTimestamp(long timestampMs) {
-    return atRest(
-        () ->
-            remoteOffsetFor(timestampMs)
-                .thenCompose(
-                    found ->
-                        found.isPresent()
-                            ? CompletableFuture.completedStage(found)
-                            : super.offsetForTimestamp(timestampMs)));
+    return new TimestampLookup(this).firstNotBefore(timestampMs);
   }
 
   @Override
   public CompletionStage<Optional<TimestampedOffset>> offsetOfMaxTimestamp() {
-    return atRest(
-        () ->
-            super.offsetOfMaxTimestamp()
-                .thenCompose(
-                    local ->
-                        new LargestTimestamp(this::remoteOffsetFor)
-                            .between(
-                                local.map(TimestampedOffset::timestampMs).orElse(0L),
-                                summary.maxTimestampMs())
-                            .thenApply(found -> found.or(() -> local))));
-  }
-
-  private CompletionStage<Optional<TimestampedOffset>> remoteOffsetFor(long timestampMs) {
-    return hasRemoteOnly() && summary.maxTimestampMs() >= timestampMs
-        ? reader().offsetForTimestamp(timestampMs)
-        : CompletableFuture.completedStage(Optional.empty());
-  }
-
-  /**
-   * Repeats the lookup if a segment was offloaded meanwhile, as neither tier may have searched it.
-   */
-  private <T> CompletionStage<T> atRest(Supplier<CompletionStage<T>> lookup) {
-    if (hasUnlistedRange()) {
-      return CompletableFuture.failedStage(
-          new LogException.StorageFailure("Remote storage has not been read yet", null));
-    }
-    long before = local().logStartOffset();
-    return lookup
-        .get()
-        .thenCompose(
-            found ->
-                isTiered && before != local().logStartOffset()
-                    ? atRest(lookup)
-                    : CompletableFuture.completedStage(found));
+    return new TimestampLookup(this).largest();
   }
 
   @Override
@@ -296,7 +255,33 @@ public final class TieredLog extends RemoteLog {
 
   @Override
   public CompletionStage<Void> deleteOldSegments() {
+    if (isTiered && localLimitBytes() >= 0) {
+      wake();
+    }
     return retention.deleteOldSegments();
+  }
+
+  @Override
+  public CompletionStage<Void> deleteSegmentsBelow(long offset, String reason) {
+    return afterCut().thenCompose(_ -> super.deleteSegmentsBelow(offset, reason));
+  }
+
+  @Override
+  public long localLimitBytes() {
+    return isTiered && terms.offloads() ? localRetentionBytes() : super.localLimitBytes();
+  }
+
+  @Override
+  public long offloadableOffset() {
+    return terms.offloads() && trouble().isEmpty() ? tieredEndOffset() : 0;
+  }
+
+  @Override
+  public void offloadBelow(long offset) {
+    if (task != null && terms.offloads() && offset > local().logStartOffset()) {
+      task.offloadEarly(offset);
+      wake();
+    }
   }
 
   public EffectiveRetention retention() {

@@ -114,6 +114,12 @@ final class TieringEnd {
             .thenRun(() -> isFlagged = true);
   }
 
+  /** Called before segments within the local retention are offloaded. */
+  CompletionStage<?> flagIncomplete() {
+    isFlagged = false;
+    return inFolder(volume -> volume.delete(folder().resolve(LocalTier.COMPLETE_FLAG)));
+  }
+
   private CompletionStage<Void> endComplete() {
     return flagComplete().thenCompose(_ -> deleteCheckpoint());
   }

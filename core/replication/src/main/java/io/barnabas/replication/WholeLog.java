@@ -3,6 +3,7 @@ package io.barnabas.replication;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.TimestampedOffset;
+import io.barnabas.log.partition.LocalTier;
 import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.read.ReadResult;
 import java.util.Optional;
@@ -125,5 +126,26 @@ public class WholeLog {
   /** The periodic retention check. */
   public CompletionStage<Void> deleteOldSegments() {
     return local.deleteOldSegments();
+  }
+
+  /** The size limit of the local log; -1 for none. */
+  public long localLimitBytes() {
+    return local.config().retention().bytes();
+  }
+
+  /** The offset below which local segments can go at once, because the bucket has them. */
+  public long offloadableOffset() {
+    return 0;
+  }
+
+  /**
+   * Has a tiered log drop its local segments below an offset as soon as the bucket has them,
+   * whatever its local retention.
+   */
+  public void offloadBelow(long offset) {}
+
+  /** Deletes the committed segments below an offset, whatever the topic's retention. */
+  public CompletionStage<Void> deleteSegmentsBelow(long offset, String reason) {
+    return new LocalTier(local).deleteSegmentsBelow(offset, reason);
   }
 }

@@ -11,7 +11,9 @@ import io.barnabas.observability.status.RemoteStatus;
 import io.barnabas.observability.status.SyncTimes;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Looks at the room and the speed of every broker's log directories, and at its bucket. */
@@ -20,6 +22,7 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
   private static final double SCARCE = 0.1;
 
   private static final long GIB = 1L << 30;
+  private static final int NAMED_TOPICS = 3;
 
   List<Finding> findings() {
     return cluster.view().nodes().keySet().stream()
@@ -37,8 +40,8 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
           knowsTags ? RemoteStatus.ask(cluster, node, List.of()) : Optional.empty();
       String advice =
           remote.isPresent()
-              ? "Tier more topics, lower log.local.retention.bytes or log.local.retention.ms"
-              : "Lower log.retention.bytes or log.retention.hours";
+              ? "Tier them, lower their retention.bytes or retention.ms"
+              : "Lower their retention.bytes or retention.ms";
       return Stream.concat(
               directories.stream().map(it -> check(node, it, advice)),
               Stream.concat(
@@ -131,10 +134,31 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
     var room =
         new io.barnabas.log.directory.DiskSpace(directory.totalBytes(), directory.usableBytes());
     if (DiskReserve.DEFAULT.isReachedBy(room)) {
-      return Finding.fault(left + ", which is full. " + advice + ", or add room.");
+      return Finding.fault(left + ", which is full. " + remedy(directory, advice));
     }
     return directory.usableBytes() < directory.totalBytes() * SCARCE
-        ? Finding.warning(left + ". " + advice + ", or add room.")
+        ? Finding.warning(left + ". " + remedy(directory, advice))
         : Finding.good(left + ".");
+  }
+
+  private static String remedy(LogDir directory, String advice) {
+    Map<String, Long> topics =
+        directory.replicas().stream()
+            .collect(
+                Collectors.toMap(
+                    it -> it.partition().topic(), LogDir.Replica::sizeBytes, Long::sum));
+    long ofTopics = topics.values().stream().mapToLong(it -> it).sum();
+    long usedBytes = directory.totalBytes() - directory.usableBytes();
+    if (ofTopics < usedBytes * SCARCE) {
+      return "Its topics hold only %d of the %d MB in use: delete other files, or add room."
+          .formatted(ofTopics >> 20, usedBytes >> 20);
+    }
+    return topics.entrySet().stream()
+        .filter(it -> it.getValue() >= ofTopics / 100)
+        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+        .limit(NAMED_TOPICS)
+        .map(it -> "%s (%d MB)".formatted(it.getKey(), it.getValue() >> 20))
+        .collect(
+            Collectors.joining(", ", "Its largest topics are ", ". " + advice + ", or add room."));
   }
 }

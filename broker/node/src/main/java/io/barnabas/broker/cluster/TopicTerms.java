@@ -125,7 +125,9 @@ public record TopicTerms(
             config.segmentMs(),
             config.segmentJitterMs(),
             config.indexIntervalBytes(),
-            config.segmentIndexBytes()),
+            config.segmentIndexBytes(),
+            config.earlySegmentBytes(),
+            config.earlySegmentMs()),
         new Messages(
             config.maxMessageBytes(),
             config.isLogAppendTime() ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME,

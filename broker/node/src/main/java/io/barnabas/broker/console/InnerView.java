@@ -20,6 +20,7 @@ import io.barnabas.observability.status.BrokerTraffic;
 import io.barnabas.observability.status.ClusterFigures;
 import io.barnabas.observability.status.ClusterHealth;
 import io.barnabas.observability.status.ConsoleMemory;
+import io.barnabas.observability.status.DiskOutlook;
 import io.barnabas.observability.status.DiskUsage;
 import io.barnabas.observability.status.MirrorLinkMetrics;
 import io.barnabas.observability.status.ObservedBroker;
@@ -102,6 +103,11 @@ public final class InnerView implements ObservedBroker, ObservedNode {
     return config.cluster().isBroker()
         ? DiskUsage.of(metrics.health(config).member().home(), config.storage().logDirs())
         : List.of();
+  }
+
+  @Override
+  public List<DiskOutlook> diskOutlooks() {
+    return metrics.features().stream().flatMap(it -> it.diskOutlooks().stream()).toList();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.barnabas.broker.feature;
 
 import io.barnabas.observability.metrics.MetricSource;
+import io.barnabas.observability.status.DiskOutlook;
 import io.barnabas.observability.status.MirrorLinkMetrics;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,11 @@ public interface FeatureMetrics {
   /** For the console's alerts: why records are not delivered, by schedule topic. */
   default Map<String, String> blockedSchedules() {
     return Map.of();
+  }
+
+  /** The log directories that are filling up. Does not wait, so a shard may call it. */
+  default List<DiskOutlook> diskOutlooks() {
+    return List.of();
   }
 
   /** For the console's alerts: the state of each mirror link on this broker. */

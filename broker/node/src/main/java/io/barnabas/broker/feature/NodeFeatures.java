@@ -14,6 +14,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.observability.status.DiskOutlook;
 import io.barnabas.record.BatchRule;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,6 +124,11 @@ public final class NodeFeatures implements ProduceRule {
   /** May be called from any thread. */
   public List<FeatureMetrics> metrics() {
     return all.stream().map(NodeFeature::metrics).toList();
+  }
+
+  /** May be called from any thread. */
+  public List<DiskOutlook> diskOutlooks() {
+    return metrics().stream().flatMap(it -> it.diskOutlooks().stream()).toList();
   }
 
   /** Hands the leaderships over, and then stops the features. */

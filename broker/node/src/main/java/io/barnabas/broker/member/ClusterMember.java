@@ -17,6 +17,8 @@ import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.peer.OtherBrokers;
 import io.barnabas.broker.peer.PeerAddresses;
 import io.barnabas.broker.rewind.CoordinatorRewinds;
+import io.barnabas.broker.space.DiskOutlooks;
+import io.barnabas.broker.space.NodeSizeLimit;
 import io.barnabas.broker.storage.AbsentDirectories;
 import io.barnabas.broker.storage.DirectoryReports;
 import io.barnabas.broker.storage.GivenPartitions;
@@ -275,6 +277,8 @@ public final class ClusterMember {
             local::fetchersOn);
     features.add(new CoordinatorRewinds(config, node));
     features.add(new SchemasClaimRelease(node));
+    features.add(new DiskOutlooks(config.storage(), node));
+    features.add(new NodeSizeLimit(config, node));
     features.create(factories, config, node);
     return KafkaTakeover.of(home, logDirs, config)
         .thenCompose(_ -> openDoor(door))

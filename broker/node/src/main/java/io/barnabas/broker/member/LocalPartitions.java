@@ -7,7 +7,6 @@ import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.broker.peer.ImageBrokers;
 import io.barnabas.broker.storage.AbsentDirectories;
-import io.barnabas.broker.storage.DiskReserve;
 import io.barnabas.broker.storage.GivenPartitions;
 import io.barnabas.broker.storage.Journals;
 import io.barnabas.broker.storage.LogDirMoves;
@@ -105,8 +104,7 @@ public final class LocalPartitions {
                 .map(shard -> worldOf(shard, inSyncChanges))
                 .map(ShardPartitions::new)
                 .toList());
-    DiskReserve reserve = new DiskReserve(config.storage().diskReserveBytes());
-    this.logDirWatch = new LogDirWatch(home, logDirs, partitions, reserve);
+    this.logDirWatch = new LogDirWatch(home, logDirs, partitions, config.storage());
     OffsetCheckpoints files = new OffsetCheckpoints(List.of(), logDirWatch::isUsable);
     this.checkpoints =
         new CheckpointKeeper(

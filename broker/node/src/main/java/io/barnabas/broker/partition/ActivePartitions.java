@@ -112,6 +112,7 @@ public final class ActivePartitions {
     void remove() {
       markUnwritten(partition.identity());
       isRemoved = true;
+      partition.space().release();
       count(0, 0);
     }
 

@@ -1,6 +1,7 @@
 package io.barnabas.broker.partition;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -47,12 +48,32 @@ public final class AppendAllowances {
     }
   }
 
+  /**
+   * What follows from the size of a directory's disk.
+   *
+   * @param shortBytes with less room than this, the directory is short of space
+   * @param segmentBytes the largest segment with which retention can free space in small steps
+   */
+  public record Capacity(long shortBytes, long segmentBytes) {
+    static final Capacity UNKNOWN = new Capacity(0, Long.MAX_VALUE);
+  }
+
   /** One directory's allowance, replaced whole. */
   static final class DiskSpace {
     private volatile Allowance allowance = new Allowance(Long.MAX_VALUE, false);
+    private volatile Capacity capacity = Capacity.UNKNOWN;
+    private volatile LastRoom lastRoom = new LastRoom();
 
     Allowance allowance() {
       return allowance;
+    }
+
+    Capacity capacity() {
+      return capacity;
+    }
+
+    LastRoom lastRoom() {
+      return lastRoom;
     }
   }
 
@@ -61,8 +82,18 @@ public final class AppendAllowances {
   }
 
   /** A look has found a directory in order. */
-  public void allow(Path directory, long bytes) {
-    of(directory).allowance = new Allowance(bytes, false);
+  public void allow(Path directory, long bytes, Capacity capacity) {
+    DiskSpace space = of(directory);
+    if (bytes >= capacity.shortBytes() && !space.lastRoom.isUnused()) {
+      space.lastRoom = new LastRoom();
+    }
+    space.capacity = capacity;
+    space.allowance = new Allowance(bytes, false);
+  }
+
+  /** The topics that have taken their part of a directory's {@linkplain LastRoom last room}. */
+  public List<String> refusedTopics(Path directory) {
+    return of(directory).lastRoom.refusedTopics();
   }
 
   /** A look has found that a directory can't be used. */

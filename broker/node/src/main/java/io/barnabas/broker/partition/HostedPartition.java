@@ -1,6 +1,7 @@
 package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Stages;
+import io.barnabas.log.LogConfig.Retention;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
@@ -40,7 +41,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
   private final PartitionOwner owner;
   private final ReplicaLifecycle life;
   private final ActivePartitions.Entry activity;
-  private ShardAllowance room;
+  private final PartitionSpace space;
   private PendingWrites writes;
   private @Nullable PartitionMover mover;
 
@@ -61,9 +62,9 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
       ReplicaWorld world, PartitionPlace place, ReplicaTerms terms, PartitionOwner owner) {
     this.owner = owner;
     this.activity = owner.active().new Entry(this);
-    this.room = owner.roomIn(place.identity().directory());
     this.writes = owner.writesIn(place.identity().directory());
     this.life = new ReplicaLifecycle(world, place.stored(), place.loss(), terms, this);
+    this.space = new PartitionSpace(owner, life);
     note(terms);
   }
 
@@ -101,6 +102,10 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
   <R> CompletionStage<R> ask(PartitionQuestion<R> question) {
     activity.onUse();
     return question.putTo(life);
+  }
+
+  PartitionSpace space() {
+    return space;
   }
 
   ReplicaLifecycle life() {
@@ -143,15 +148,19 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
             new RefusedException(
                 ErrorCode.KAFKA_STORAGE_ERROR,
                 identity().directory()
-                    + " has no room beyond log.disk.reserve.bytes: make room, or wait for retention"));
+                    + (space.isFlooding(bytes)
+                        ? " is almost full, and the rest is kept for other topics: lower this topic's retention, or make room"
+                        : " has no room beyond log.disk.reserve.bytes: make room, or wait for retention")));
   }
 
   /** Takes changed terms over. Listeners hear of an election before the log is open, too. */
   void apply(ReplicaTerms terms) {
     boolean wasElected = life.isElected();
     boolean wasOpen = life.replica().isPresent();
+    Retention before = life.terms().logConfig().retention();
     note(terms);
     life.apply(terms);
+    space.onTerms(before, terms.logConfig().retention());
     if (!wasOpen && life.isElected() != wasElected) {
       if (wasElected) {
         owner.onDeposed(topicPartition());
@@ -180,6 +189,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
 
   void check(boolean hangs) {
     isHung = hangs;
+    space.check();
     life.check(hangs);
     if (hasPeers) {
       leader().ifPresent(PartitionLeader::checkFollowers);
@@ -289,12 +299,12 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
   @Override
   public boolean takeRoom(long bytes) {
     activity.onUse();
-    return room.take(bytes);
+    return space.take(bytes);
   }
 
   @Override
   public long roomBytes() {
-    return room.hasFailed() ? -1 : room.leftBytes();
+    return space.roomBytes();
   }
 
   @Override
@@ -315,6 +325,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
 
   @Override
   public void onOpened(Replica replica) {
+    space.onOpened(replica.whole());
     leader().ifPresent(owner::onLed);
     mover = owner.mover(replica, this);
     if (wanted != null) {
@@ -392,7 +403,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
     LogIdentity from = identity();
     life.onMoved(place.stored());
     activity.onMoved(from);
-    room = owner.roomIn(place.identity().directory());
+    space.onMoved();
     writes = owner.writesIn(place.identity().directory());
     owner.onMoved(from, place.identity());
   }

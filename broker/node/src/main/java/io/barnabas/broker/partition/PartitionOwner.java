@@ -1,5 +1,6 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.environment.Shard;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.write.ShardJournal;
@@ -35,6 +36,11 @@ interface PartitionOwner {
 
   /** Called after the log has moved to another directory. */
   void onMoved(LogIdentity from, LogIdentity to);
+
+  Shard shard();
+
+  /** Whether retention is also applied between its periodic checks. */
+  boolean checksRetentionEarly();
 
   ShardAllowance roomIn(Path directory);
 

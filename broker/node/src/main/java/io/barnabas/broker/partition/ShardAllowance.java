@@ -34,6 +34,18 @@ final class ShardAllowance {
     return true;
   }
 
+  boolean isShort() {
+    return leftBytes() < directory.capacity().shortBytes();
+  }
+
+  LastRoom lastRoom() {
+    return directory.lastRoom();
+  }
+
+  long segmentBytes() {
+    return directory.capacity().segmentBytes();
+  }
+
   /** Whether the directory can't be used. */
   boolean hasFailed() {
     return directory.allowance().failed();

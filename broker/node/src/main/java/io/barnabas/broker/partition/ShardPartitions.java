@@ -19,7 +19,6 @@ import io.barnabas.replication.RemoteLogs;
 import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaTerms;
 import io.barnabas.replication.ReplicaWorld;
-import io.barnabas.replication.WholeLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -36,12 +35,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The partitions of one shard. To be used on it. */
 public final class ShardPartitions {
-  private static final Logger LOG = LoggerFactory.getLogger(ShardPartitions.class);
+  private static final long DEFAULT_RETENTION_CHECK_MS = 300_000;
 
   private final Shard shard;
   private final ReplicaWorld world;
@@ -72,6 +69,7 @@ public final class ShardPartitions {
   /** Of the log directories. */
   private final Map<Path, ShardJournal> journals = new HashMap<>();
 
+  private boolean checksRetentionEarly;
   private Runnable onLogStartOffset = () -> {};
   private @Nullable RemoteLogs remote;
   private Rewinds rewinds = (_, _, _, _) -> Stages.done();
@@ -156,11 +154,9 @@ public final class ShardPartitions {
 
   /** From time to time deletes what the logs need not keep any longer. */
   public void deleteOldSegmentsEvery(long intervalMs) {
-    active.visitEvery(
-        tasks,
-        "log retention",
-        intervalMs,
-        it -> it.status().ifPresent(ShardPartitions::deleteOldSegments));
+    // A longer interval than the default is how operators put retention off.
+    checksRetentionEarly = intervalMs <= DEFAULT_RETENTION_CHECK_MS;
+    active.visitEvery(tasks, "log retention", intervalMs, it -> it.space().applyRetention());
   }
 
   /** From now on has replicas step back whose disks are full or hang. */
@@ -177,23 +173,15 @@ public final class ShardPartitions {
     return journals.size();
   }
 
-  /** A log directory has become full, or has room again. */
+  /** A log directory has become short of space, or full. */
   public void checkRoom() {
+    guardEach(partitions.values(), it -> it.space().check());
     guardEach(partitions.values(), it -> it.life().checkRoom());
   }
 
   /** Whether a log here has yet to be compared with its replicas. */
   public boolean hasLogsInDoubt() {
     return partitions.values().stream().anyMatch(it -> it.life().isInDoubt());
-  }
-
-  /** A log whose disk fails is told of elsewhere, and tried again the next time. */
-  private static void deleteOldSegments(ReplicaStatus replica) {
-    WholeLog log = replica.whole();
-    Stages.onFailure(
-        log.deleteOldSegments(),
-        cause ->
-            LOG.debug("The retention check of {} failed", log.local().topicPartition(), cause));
   }
 
   /** The open logs here, of leaders and followers. */
@@ -273,6 +261,16 @@ public final class ShardPartitions {
     @Override
     public @Nullable RemoteLogs remote() {
       return remote;
+    }
+
+    @Override
+    public Shard shard() {
+      return shard;
+    }
+
+    @Override
+    public boolean checksRetentionEarly() {
+      return checksRetentionEarly;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.barnabas.broker.storage;
 
+import io.barnabas.broker.partition.AppendAllowances.Capacity;
 import io.barnabas.log.directory.DiskSpace;
 
 /**
@@ -13,6 +14,7 @@ public record DiskReserve(long bytes) {
 
   private static final long MAX_DEFAULT_BYTES = 1L << 30;
   private static final int DEFAULT_SHARE = 100;
+  private static final int SEGMENTS_PER_DISK = 200;
 
   /** Less than a batch may have. */
   private static final long NEARLY_FULL_BYTES = 1 << 20;
@@ -24,6 +26,17 @@ public record DiskReserve(long bytes) {
   /** Whether producers have less than a twentieth of the disk left, and less than 1 GiB. */
   boolean isNear(DiskSpace room) {
     return allowed(room) < Math.min(MAX_DEFAULT_BYTES, room.totalBytes() / 20);
+  }
+
+  /**
+   * A directory is short of space below a tenth of its disk, and below 2 GiB.
+   *
+   * @param limitBytes what the node's logs may hold; -1 for no limit
+   */
+  static Capacity capacityOf(DiskSpace room, long limitBytes) {
+    long bytes = limitBytes < 0 ? room.totalBytes() : Math.min(limitBytes, room.totalBytes());
+    return new Capacity(
+        Math.min(2 * MAX_DEFAULT_BYTES, room.totalBytes() / 10), bytes / SEGMENTS_PER_DISK);
   }
 
   /** Bytes that producers may still write. */

@@ -2,8 +2,10 @@ package io.barnabas.broker.storage;
 
 import static io.barnabas.environment.Stages.outcome;
 
+import io.barnabas.broker.partition.AppendAllowances.Capacity;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
+import io.barnabas.config.StorageConfig;
 import io.barnabas.environment.Backoff;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Task;
@@ -13,9 +15,11 @@ import io.barnabas.log.directory.DiskSpace;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -38,17 +42,23 @@ public final class LogDirWatch {
   private final LogDirs logDirs;
   private final Partitions partitions;
   private final DiskReserve reserve;
+  private final long limitBytes;
+
+  /** The directories that are short of space, each with the topics that were logged as refused. */
+  private final Map<Path, Set<String>> refused = new HashMap<>();
+
   private final Set<Path> full = ConcurrentHashMap.newKeySet();
   private final Set<Path> suspects = new HashSet<>();
   private final Tasks tasks;
   private final Map<Path, Task> looks = new LinkedHashMap<>();
   private volatile Map<Path, DirectoryState> states = Map.of();
 
-  public LogDirWatch(Shard home, LogDirs logDirs, Partitions partitions, DiskReserve reserve) {
+  public LogDirWatch(Shard home, LogDirs logDirs, Partitions partitions, StorageConfig config) {
     this.home = home;
     this.logDirs = logDirs;
     this.partitions = partitions;
-    this.reserve = reserve;
+    this.reserve = new DiskReserve(config.diskReserveBytes());
+    this.limitBytes = config.nodeRetentionBytes();
     this.tasks = new Tasks(home);
     listDirectories();
     logDirs.measureBy(this::stateOf);
@@ -71,9 +81,9 @@ public final class LogDirWatch {
     return states.values();
   }
 
-  /** Whether produce requests are refused for lack of space. Any thread. */
+  /** Whether produce requests are refused for lack of space, for any topic. Any thread. */
   public boolean isFull(Path directory) {
-    return full.contains(directory);
+    return full.contains(directory) || !partitions.rooms().refusedTopics(directory).isEmpty();
   }
 
   /** Any thread. */
@@ -152,13 +162,33 @@ public final class LogDirWatch {
       return LOOK_EVERY_MS;
     }
     note(DirectoryState.usable(path, room));
-    partitions.rooms().allow(path, reserve.allowed(room));
+    Capacity capacity = DiskReserve.capacityOf(room, limitBytes);
+    partitions.rooms().allow(path, reserve.allowed(room), capacity);
+    noteShortage(path, reserve.allowed(room) < capacity.shortBytes());
     noteRoom(path, room);
     if (before.hasFailed()) {
       log.info("The log directory {} works again; its partitions are opened again", path);
       partitions.offline().recover(path);
     }
     return LOOK_EVERY_MS;
+  }
+
+  private void noteShortage(Path path, boolean isShort) {
+    if (!isShort) {
+      refused.remove(path);
+      return;
+    }
+    if (refused.putIfAbsent(path, new HashSet<>()) == null) {
+      partitions.orderAll(ShardPartitions::checkRoom);
+    }
+    for (String topic : partitions.rooms().refusedTopics(path)) {
+      if (Objects.requireNonNull(refused.get(path)).add(topic)) {
+        log.warn(
+            "Log directory {} is almost full, and topic {} is filling it. Its writes are refused, so that other topics go on. Lower its retention, or add disk space",
+            path,
+            topic);
+      }
+    }
   }
 
   private void noteRoom(Path path, DiskSpace room) {

@@ -128,12 +128,12 @@ class ActivePartitionsTest {
 
   @Test
   void oneRefusedWriteSuspendsTheIdlePartitionsUntilThereIsRoom() {
-    rooms.allow(Path.of("/data"), 0);
+    rooms.allow(Path.of("/data"), 0, AppendAllowances.Capacity.UNKNOWN);
     append();
     pass(3);
     assertThat(faults.all()).hasSize(ActivePartitions.LARGE_NODE);
 
-    rooms.allow(Path.of("/data"), 1 << 30);
+    rooms.allow(Path.of("/data"), 1 << 30, AppendAllowances.Capacity.UNKNOWN);
     pass(5);
     assertThat(faults.all()).isEmpty();
     assertThat(active.list()).isEmpty();

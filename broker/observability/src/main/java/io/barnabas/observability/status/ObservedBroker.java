@@ -38,6 +38,11 @@ public interface ObservedBroker extends ObservedCluster, ConsoleHost {
     return List.of();
   }
 
+  /** The log directories that are filling up. */
+  default List<DiskOutlook> diskOutlooks() {
+    return List.of();
+  }
+
   /** The log directories whose syncs have been slow for a while. */
   default List<String> slowDirectories() {
     return List.of();

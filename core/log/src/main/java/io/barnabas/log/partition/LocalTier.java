@@ -17,7 +17,6 @@ import io.barnabas.log.read.ReadResult;
 import io.barnabas.log.retention.LogRetention;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.state.LogLanes;
-import io.barnabas.log.state.LogState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -52,9 +51,8 @@ public record LocalTier(PartitionLog log) {
 
   /** Runs work whose segment deletions ignore {@code file.delete.delay.ms}. */
   public CompletionStage<Void> withoutDeleteDelay(Supplier<CompletionStage<Void>> work) {
-    LogState state = log.state();
-    state.skipDeleteDelay(true);
-    return Stages.attempt(work).whenComplete((_, _) -> state.skipDeleteDelay(false));
+    log.skipDeleteDelay(true);
+    return Stages.attempt(work).whenComplete((_, _) -> log.skipDeleteDelay(false));
   }
 
   /** Deletes the committed segments that lie wholly below an offset, the active one too. */

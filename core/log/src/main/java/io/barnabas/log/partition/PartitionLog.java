@@ -412,6 +412,11 @@ public final class PartitionLog {
                             : Stages.done()));
   }
 
+  /** Sets whether {@code file.delete.delay.ms} is ignored, also for files that already wait. */
+  public void skipDeleteDelay(boolean skips) {
+    life.parts().trimmer().skipDeleteDelay(skips);
+  }
+
   CompletionStage<Void> deleteOldSegments(long startOffset, String reason) {
     boolean trims = life.parts().trimmer().prepare(startOffset);
     return trims ? trimTo(startOffset, reason) : Stages.done();

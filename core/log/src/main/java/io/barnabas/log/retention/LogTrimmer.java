@@ -101,6 +101,12 @@ public final class LogTrimmer {
     }
   }
 
+  /** Sets whether files are deleted at once, those too that already wait. */
+  public void skipDeleteDelay(boolean skips) {
+    state.skipDeleteDelay(skips);
+    deletion.reschedule();
+  }
+
   public void cancelDeletions() {
     deletion.cancel();
   }

@@ -22,6 +22,7 @@ public final class Segments {
   private final LinkedHashSet<Segment> openSealed = new LinkedHashSet<>();
   private @Nullable CompletableFuture<Void> replacement;
   private long maxHeapBytes = Long.MAX_VALUE;
+  private long diskShareBytes = Long.MAX_VALUE;
 
   public Segments(List<Segment> all) {
     this.all = new ArrayList<>(all);
@@ -51,6 +52,20 @@ public final class Segments {
 
   public boolean isFull() {
     return heapBytes() >= maxHeapBytes;
+  }
+
+  /** An optional roll must leave room for one that is needed. */
+  public boolean hasHeapToSpare() {
+    return heapBytes() + SEALED_BYTES < maxHeapBytes;
+  }
+
+  /** Sets the largest segment that suits the disk. */
+  public void fitTo(long segmentBytes) {
+    diskShareBytes = segmentBytes;
+  }
+
+  public long diskShareBytes() {
+    return diskShareBytes;
   }
 
   public void add(Segment segment) {

@@ -7,10 +7,17 @@ import io.barnabas.record.RecordBatch;
 
 /** The end of a log as appends need it: the active segment's indexes and when it must be sealed. */
 public final class ActiveTail {
+  /** Each roll syncs several files. */
+  private static final long MIN_EARLY_BYTES = 1 << 20;
+
   private final SegmentIndex index;
   private final RecentBatches recent = new RecentBatches();
   private final long jitterMs;
   private long createdMs;
+
+  /** As {@link #createdMs}, but a restart does not make the segment young again. */
+  private long begunMs;
+
   private long firstTimestampMs;
 
   /**
@@ -25,6 +32,7 @@ public final class ActiveTail {
     this.index = index;
     this.firstTimestampMs = firstTimestampMs;
     this.createdMs = createdMs;
+    this.begunMs = firstTimestampMs < 0 ? createdMs : Math.min(firstTimestampMs, createdMs);
     this.jitterMs = jitterMs;
   }
 
@@ -54,12 +62,28 @@ public final class ActiveTail {
     LogConfig.Segments limits = config.segments();
     if (sizeBytes == 0) {
       createdMs = nowMs;
+      begunMs = nowMs;
       return false;
     }
     return sizeBytes > limits.bytes() - append.sizeBytes()
         || ageMs(append.maxTimestampMs(), nowMs) > config.sealAfterMs() - jitterMs
         || index.isFull(limits.indexBytes())
         || !index.reaches(append.lastOffset());
+  }
+
+  /**
+   * Whether a new segment would help retention. Goes by the clock, because a backfill's timestamps
+   * may pass a thousand times as fast.
+   *
+   * @param diskShareBytes the largest segment that suits the disk
+   */
+  public boolean shouldRoll(
+      LogConfig.Segments limits, long sizeBytes, long diskShareBytes, long nowMs) {
+    return sizeBytes > 0
+        && ((limits.earlyBytes() >= 0
+                && sizeBytes
+                    >= Math.max(MIN_EARLY_BYTES, Math.min(limits.earlyBytes(), diskShareBytes)))
+            || (limits.earlyMs() >= 0 && nowMs - begunMs > limits.earlyMs()));
   }
 
   /** By the records' own time, as in Kafka, or by the clock if their time passes more slowly. */

@@ -195,8 +195,13 @@ public final class LogAppender {
         throw new LogException.TooManySegments(state.segments().all().size());
       }
       roll();
-      active = state.segments().active();
+    } else if (state
+            .tail()
+            .shouldRoll(limits, active.sizeBytes(), state.segments().diskShareBytes(), nowMs)
+        && state.segments().hasHeapToSpare()) {
+      roll();
     }
+    active = state.segments().active();
     if (active.sizeBytes() == 0) {
       createFiles(active.paths());
     }

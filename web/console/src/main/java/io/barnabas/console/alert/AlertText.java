@@ -79,7 +79,11 @@ final class AlertText {
       case LOG_LINES_DROPPED ->
           "This node has dropped %2$,d log or audit lines: their disk is full, failing or too slow.";
       case CONTROLLER_DOWN -> "Controller %1$s is down: it does not fetch from the active one.";
-      case DISK_FILLS -> "Low disk space: log directory %1$s has %2$d%% free.";
+      case DISK_FILLS ->
+          "Low disk space: log directory %1$s has %2$d%% free."
+              + finding.ofDisk(
+                  " It will be full in about %3$s. It is filled by: %4$s.",
+                  " Writes are refused for the topics that fill it: %4$s.");
       case CERTIFICATE_EXPIRING ->
           finding.seconds() == 0
               ? "The certificate %1$s of this node must be replaced."
@@ -151,9 +155,15 @@ final class AlertText {
           case HISTORY_FAILED -> "the history database is available.";
           case MORE_GROUPS_BEHIND -> "every lagging group has an alert of its own.";
           case GROUP_BEHIND ->
-              finding.trend() == LagTrend.GROWING
-                  ? "consumer lag of group %1$s is no longer growing."
-                  : "consumer lag of group %1$s has recovered.";
+              switch (finding.detail()) {
+                case Finding.GROUP_GONE -> "group %1$s no longer exists.";
+                case Finding.RULE_CHANGED ->
+                    "the lag threshold of group %1$s was changed or removed. Its lag is %2$,d.";
+                default ->
+                    finding.trend() == LagTrend.GROWING
+                        ? "consumer lag of group %1$s is no longer growing."
+                        : "consumer lag of group %1$s has recovered.";
+              };
         };
   }
 }

@@ -56,7 +56,7 @@ final class Alerting implements AutoCloseable {
   void report(List<Finding> found, Predicate<Finding> wasChecked) {
     List<Notice> news;
     synchronized (this) {
-      news = alerts.add(found, wasChecked, System.currentTimeMillis());
+      news = alerts.add(found, wasChecked, groupCheck::explainEnd, System.currentTimeMillis());
       outbox.add(news);
     }
     courier.wake();

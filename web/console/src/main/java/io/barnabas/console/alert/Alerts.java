@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Keeps the alerts that are on, and knows what is to be posted when they fire and resolve. */
 final class Alerts {
@@ -40,7 +41,20 @@ final class Alerts {
    *
    * @param wasChecked whether the sample would have shown a finding; no other is resolved
    */
-  synchronized List<Notice> add(List<Finding> found, Predicate<Finding> wasChecked, long nowMs) {
+  List<Notice> add(List<Finding> found, Predicate<Finding> wasChecked, long nowMs) {
+    return add(found, wasChecked, UnaryOperator.identity(), nowMs);
+  }
+
+  /**
+   * The same.
+   *
+   * @param ending adds to a resolved finding why it has ended
+   */
+  synchronized List<Notice> add(
+      List<Finding> found,
+      Predicate<Finding> wasChecked,
+      UnaryOperator<Finding> ending,
+      long nowMs) {
     silences.values().removeIf(silence -> silence.untilMs() <= nowMs);
     List<Notice> news = new ArrayList<>();
     Set<String> names = new HashSet<>();
@@ -54,7 +68,8 @@ final class Alerts {
       if (!names.contains(finding.name()) && wasChecked.test(finding)) {
         all.remove(finding.name());
         if (active.fires()) {
-          news.add(notice(finding, true, nowMs, !active.wasPosted() || isSilent(finding, nowMs)));
+          // A channel that has heard of an alert hears of its end, even under a silence.
+          news.add(notice(ending.apply(finding), true, nowMs, !active.wasPosted()));
         }
       }
     }

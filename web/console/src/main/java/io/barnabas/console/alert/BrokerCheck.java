@@ -1,6 +1,7 @@
 package io.barnabas.console.alert;
 
 import io.barnabas.console.alert.Finding.Kind;
+import io.barnabas.observability.status.DiskOutlook;
 import io.barnabas.observability.status.ReplicaFigures;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Finds what is wrong with this broker's own replicas and disks. */
@@ -31,7 +33,7 @@ final class BrokerCheck {
   }
 
   /** Takes a sample. */
-  List<Finding> add(ReplicaFigures replicas) {
+  List<Finding> add(ReplicaFigures replicas, List<DiskOutlook> outlooks) {
     List<Finding> found = new ArrayList<>();
     if (corruptions.add(replicas.corruptions()) > 0 || replicas.corrupt() > 0) {
       found.add(Finding.of(Kind.REPLICA_CORRUPT, "", replicas.corrupt()));
@@ -39,16 +41,29 @@ final class BrokerCheck {
     if (replicas.unwritable() > 0) {
       found.add(Finding.of(Kind.REPLICA_UNWRITABLE, "", replicas.unwritable()));
     }
-    logDirs.forEach(directory -> checkDisk(directory, found));
+    logDirs.forEach(directory -> checkDisk(directory, outlooks, found));
     return found;
   }
 
-  private static void checkDisk(Path directory, List<Finding> found) {
+  private static void checkDisk(Path directory, List<DiskOutlook> outlooks, List<Finding> found) {
     try {
       FileStore disk = Files.getFileStore(directory);
       long percent = disk.getUsableSpace() * ALL_PERCENT / Math.max(1, disk.getTotalSpace());
-      if (percent < FEW_PERCENT) {
-        found.add(Finding.of(Kind.DISK_FILLS, directory.toString(), percent));
+      String about = directory.toString();
+      Optional<DiskOutlook> outlook =
+          outlooks.stream()
+              .filter(
+                  it ->
+                      Path.of(it.path())
+                          .toAbsolutePath()
+                          .normalize()
+                          .equals(directory.toAbsolutePath().normalize()))
+              .findAny();
+      if (outlook.isPresent()) {
+        long seconds = outlook.get().refused().isEmpty() ? outlook.get().secondsLeft() : 0;
+        found.add(new Finding(Kind.DISK_FILLS, about, percent, seconds, outlook.get().culprits()));
+      } else if (percent < FEW_PERCENT) {
+        found.add(Finding.of(Kind.DISK_FILLS, about, percent));
       }
     } catch (IOException e) {
       found.add(Finding.of(Kind.DIRECTORY_FAILED, directory.toString(), 0));

@@ -28,7 +28,9 @@ final class ChineseAlertText {
       case UNCLEAN_ELECTION -> "发生 %2$,d 次 Unclean Leader 选举，已确认的记录可能丢失，分区名见 Controller 的日志。";
       case LOG_LINES_DROPPED -> "此节点丢弃了 %2$,d 行日志或审计日志：磁盘已满、故障或过慢。";
       case CONTROLLER_DOWN -> "Controller %1$s 已宕机：未从活跃的 Controller 拉取元数据。";
-      case DISK_FILLS -> "磁盘空间不足：日志目录 %1$s 仅剩 %2$d%%。";
+      case DISK_FILLS ->
+          "磁盘空间不足：日志目录 %1$s 仅剩 %2$d%%。"
+              + finding.ofDisk("预计 %3$s 后写满，增长来自：%4$s。", "以下主题正在写满磁盘，其写入已被拒绝：%4$s。");
       case CERTIFICATE_EXPIRING -> "此节点的证书 %1$s 将在 %3$s后过期（%4$s）。";
       case CERTIFICATE_EXPIRED -> "此节点的证书 %1$s 已于 %4$s 过期，客户端无法连接。";
       case DISK_SLOW -> "磁盘缓慢：日志目录 %1$s 的刷盘耗时达 200 毫秒以上。";
@@ -97,7 +99,12 @@ final class ChineseAlertText {
           case HISTORY_FAILED -> "历史数据库可用。";
           case MORE_GROUPS_BEHIND -> "每个积压的消费组都有单独的告警。";
           case GROUP_BEHIND ->
-              finding.trend() == LagTrend.GROWING ? "消费组 %1$s 的积压不再增长。" : "消费组 %1$s 的积压已回落。";
+              switch (finding.detail()) {
+                case Finding.GROUP_GONE -> "消费组 %1$s 已不存在。";
+                case Finding.RULE_CHANGED -> "消费组 %1$s 的积压阈值已修改或删除，当前积压为 %2$,d。";
+                default ->
+                    finding.trend() == LagTrend.GROWING ? "消费组 %1$s 的积压不再增长。" : "消费组 %1$s 的积压已回落。";
+              };
         };
   }
 }

@@ -8,11 +8,15 @@ import java.util.stream.Stream;
  *
  * @param about what it is about: a group, a node's id, a directory; empty for the whole cluster
  * @param count of partitions, replicas or messages; the percent that is left of a disk
- * @param seconds the age of a group's oldest unread message
+ * @param seconds the age of a group's oldest unread message, or the time that is left
  * @param detail the exceeded threshold or the lag's trend, the metadata store, or a client's error
  */
 record Finding(Kind kind, String about, long count, long seconds, String detail) {
   static final String ZOOKEEPER = "ZooKeeper";
+  // Details of a resolved lag alert whose lag has not recovered.
+  static final String GROUP_GONE = "gone";
+  static final String RULE_CHANGED = "changed";
+
   static final String TRANSACTIONAL_ID = " transactional.id=";
 
   /** What can be wrong, the worst first. The names are those of silences and of the API. */
@@ -86,5 +90,13 @@ record Finding(Kind kind, String about, long count, long seconds, String detail)
     String id =
         trend() == LagTrend.WAITING ? detail.substring(LagTrend.WAITING.name().length()) : "";
     return id.isEmpty() ? "" : TRANSACTIONAL_ID + id;
+  }
+
+  /** Chooses the sentence that names what fills a disk; empty if that is not known. */
+  String ofDisk(String forecast, String refusal) {
+    if (detail.isEmpty()) {
+      return "";
+    }
+    return seconds > 0 ? forecast : refusal;
   }
 }

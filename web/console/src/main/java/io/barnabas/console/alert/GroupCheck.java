@@ -41,10 +41,14 @@ final class GroupCheck {
   /** The last sample, by group id. */
   private volatile Map<String, Sampled> sampled = Map.of();
 
+  /** The thresholds of the groups that had a finding in the sample before the last. */
+  private volatile Map<String, Optional<LagThreshold>> earlier = Map.of();
+
   /**
    * @param trends of the topics in which the group lags
    */
-  private record Sampled(GroupLag group, Map<String, LagTrend> trends) {
+  private record Sampled(
+      GroupLag group, Map<String, LagTrend> trends, Optional<LagThreshold> threshold) {
     LagTrend trendIn(Predicate<String> topics) {
       return trends.entrySet().stream()
           .filter(it -> topics.test(it.getKey()))
@@ -99,14 +103,19 @@ final class GroupCheck {
             trendOf(track, waits),
             BinaryOperator.maxBy(Comparator.naturalOrder()));
       }
-      Sampled sample = new Sampled(group, trends);
+      Optional<LagThreshold> threshold = thresholdOf(group.id());
+      Sampled sample = new Sampled(group, trends, threshold);
       now.put(group.id(), sample);
       LagTrend trend = sample.trendIn(_ -> true);
-      thresholdOf(group.id())
+      threshold
           .map(it -> it.exceededBy(group))
           .orElseGet(() -> causeOf(group, trend, waits))
           .ifPresent(detail -> found.add(finding(group, detail)));
     }
+    earlier =
+        sampled.values().stream()
+            .filter(it -> firing.containsKey(about(it.group())))
+            .collect(Collectors.toMap(it -> it.group().id(), Sampled::threshold));
     sampled = now;
     firing = byGroup(found);
     return bounded(found);
@@ -120,6 +129,24 @@ final class GroupCheck {
     return window.of(group.id()).stream()
         .filter(
             it -> it.trend() == LagTrend.STALLED || (isWritten && it.trend() == LagTrend.STOPPED));
+  }
+
+  /** Marks a resolved finding whose group has not caught up, but is gone or has another rule. */
+  Finding explainEnd(Finding ended) {
+    if (ended.kind() != Kind.GROUP_BEHIND || ended.about().length() == MAX_ID_CHARS) {
+      return ended;
+    }
+    Sampled now = sampled.get(ended.about());
+    if (now == null) {
+      return new Finding(ended.kind(), ended.about(), 0, 0, Finding.GROUP_GONE);
+    }
+    boolean hadThreshold = ended.trend() == LagTrend.STEADY;
+    boolean hasOtherRule =
+        hadThreshold != now.threshold().isPresent()
+            || !earlier.getOrDefault(ended.about(), now.threshold()).equals(now.threshold());
+    return hasOtherRule
+        ? new Finding(ended.kind(), ended.about(), now.group().lag(), 0, Finding.RULE_CHANGED)
+        : ended;
   }
 
   LagTrend trendOf(String group, Predicate<String> topics) {

@@ -17,6 +17,7 @@ import io.barnabas.observability.group.GroupLag;
 import io.barnabas.observability.logging.DroppedLines;
 import io.barnabas.observability.status.ClusterFigures;
 import io.barnabas.observability.status.ClusterHealth;
+import io.barnabas.observability.status.DiskOutlook;
 import io.barnabas.observability.status.ObservedBroker;
 import io.barnabas.observability.status.ObservedCluster;
 import io.barnabas.observability.status.ObservedNode;
@@ -159,7 +160,9 @@ public final class Watch implements AutoCloseable {
 
   /** To be called every ten seconds. */
   public void checkBroker() {
-    alerting.report(brokerCheck.add(cluster.cluster().replicas()), BrokerCheck::checks);
+    List<DiskOutlook> outlooks =
+        cluster instanceof ObservedBroker own ? own.diskOutlooks() : List.of();
+    alerting.report(brokerCheck.add(cluster.cluster().replicas(), outlooks), BrokerCheck::checks);
     if (cluster instanceof ObservedBroker broker) {
       alerting.report(
           lossCheck.add(broker.uncleanElections(), DroppedLines.ofProcess()), LossCheck::checks);

@@ -44,6 +44,12 @@ public record Overview(
               it.kind() == Trouble.Kind.WITHOUT_LEADER
                   || it.kind() == Trouble.Kind.UNDER_REPLICATED);
     }
+    // This node's own alert also names the topics that fill its disk.
+    troubles.removeIf(
+        it ->
+            it.kind() == Trouble.Kind.DISK_FILLS
+                && alerts.stream()
+                    .anyMatch(alert -> isOfDisk(alert) && alert.about().equals(it.about())));
     List<TopicRow> topics =
         cluster.topics().values().stream()
             .filter(topic -> !topic.internal())
@@ -60,7 +66,7 @@ public record Overview(
         groups.size(),
         topics.stream().mapToLong(TopicRow::bytes).sum(),
         troubles,
-        alerts.stream().filter(alert -> !isAmong(alert, troubles)).toList(),
+        alerts.stream().filter(alert -> isOfDisk(alert) || !isAmong(alert, troubles)).toList(),
         traffic.series(),
         first(
             topics.stream().filter(topic -> topic.perSecond() > 0).toList(),
@@ -75,6 +81,10 @@ public record Overview(
                 .toList(),
             Comparator.comparingLong(Behind::lagMs).thenComparingLong(Behind::lag)),
         status);
+  }
+
+  private static boolean isOfDisk(Alert alert) {
+    return alert.kind().equals(Trouble.Kind.DISK_FILLS.name());
   }
 
   private static boolean isAmong(Alert alert, List<Trouble> troubles) {

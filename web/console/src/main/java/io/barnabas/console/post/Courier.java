@@ -30,6 +30,9 @@ public final class Courier implements AutoCloseable {
   /** Enough retries for 15 minutes, which outlasts greylisting. */
   private static final int DEFERRED_ATTEMPTS = 30;
 
+  /** After so many refusals in a row, a notice's text may be the cause. */
+  private static final int REFUSALS = 3;
+
   private final Outbox outbox;
   private final String label;
   private final Runnable onDelivered;
@@ -84,18 +87,40 @@ public final class Courier implements AutoCloseable {
     return failures.getOrDefault(channel, refusals.getOrDefault(channel, ""));
   }
 
+  /**
+   * A refused message must not block those behind it. So it is halved until one notice is left, and
+   * then alternates with a substitute. A channel that refuses both is itself at fault, and nothing
+   * is dropped.
+   */
   private void serve(Channel channel) {
     int failed = 0;
+    int refused = 0;
+    int maxNotices = Outbox.MAX_NOTICES;
     try {
-      for (Optional<NoticeBatch> next = next(channel); next.isPresent(); next = next(channel)) {
+      for (var next = next(channel, maxNotices);
+          next.isPresent();
+          next = next(channel, maxNotices)) {
+        NoticeBatch batch = next.get();
         long waitMs;
         try {
-          deliver(next.get());
+          boolean substitutes =
+              batch.notices().size() == 1 && refused >= REFUSALS && refused % 2 == 1;
+          if (substitutes) {
+            deliver(batch.substitute(label));
+            offerAgain(batch);
+          } else {
+            deliver(batch);
+          }
           failed = 0;
+          refused = 0;
+          maxNotices =
+              substitutes ? Outbox.MAX_NOTICES : Math.min(Outbox.MAX_NOTICES, 2 * maxNotices);
           waitMs = paceMs(channel.kind());
         } catch (IOException | RuntimeException e) {
           note(channel, e);
           failed++;
+          refused = e instanceof RefusedMessageException ? refused + 1 : 0;
+          maxNotices = refused > 1 ? Math.ceilDiv(batch.notices().size(), 2) : maxNotices;
           waitMs =
               e instanceof RateLimitedException it ? it.retryAfterMs() : RETRY.nominalMs(failed);
         }
@@ -111,15 +136,24 @@ public final class Courier implements AutoCloseable {
     }
   }
 
+  /** The channel may have refused everything until just now. */
+  private static void offerAgain(NoticeBatch batch) {
+    try {
+      Post.to(batch.channel(), batch.text(), batch.notices());
+    } catch (IOException e) {
+      log.warn("{} refuses an alert, and got a substitute: {}", batch.channel(), e.getMessage());
+    }
+  }
+
   /**
    * Shares the lock of {@link #wake}, so that a notice added as this thread exits still gets a
    * thread.
    */
-  private synchronized Optional<NoticeBatch> next(Channel channel) {
+  private synchronized Optional<NoticeBatch> next(Channel channel, int maxNotices) {
     Optional<NoticeBatch> next =
         closed.getCount() == 0
             ? Optional.empty()
-            : outbox.next(channel, label, System.currentTimeMillis());
+            : outbox.next(channel, label, System.currentTimeMillis(), maxNotices);
     if (next.isEmpty()) {
       served.remove(channel);
       failures.remove(channel);

@@ -12,6 +12,11 @@ import jakarta.mail.Transport;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,6 +63,7 @@ final class Mail {
 
   private static void send(MailAddress address, String text, Properties settings)
       throws IOException {
+    settings.put("mail.smtp.localhost", ownName(address));
     Session session = Session.getInstance(settings);
     try (Transport transport = session.getTransport("smtp")) {
       MimeMessage message = message(session, address, text);
@@ -72,8 +78,29 @@ final class Mail {
       if (e instanceof SendFailedException some && !names(some.getValidSentAddresses()).isEmpty()) {
         throw partial(address, some);
       }
-      throw new IOException(address.server() + ": " + reason(e), e);
+      String reason = address.server() + ": " + reason(e);
+      throw e instanceof SendFailedException
+          ? new RefusedMessageException(reason)
+          : new IOException(reason, e);
     }
+  }
+
+  /**
+   * The name for EHLO. RFC 5321 asks for a full domain name, or else the address in brackets, and
+   * strict servers refuse anything else. Connecting a datagram socket sends nothing.
+   */
+  private static String ownName(MailAddress address) throws IOException {
+    InetAddress own;
+    try (DatagramSocket route = new DatagramSocket()) {
+      route.connect(new InetSocketAddress(address.server(), address.port()));
+      own = InetAddress.getByAddress(route.getLocalAddress().getAddress());
+    } catch (SocketException e) {
+      throw new IOException(address.server() + ": " + e.getMessage(), e);
+    }
+    String name = own.getCanonicalHostName();
+    return !own.isLoopbackAddress() && name.matches("([A-Za-z0-9-]+\\.)+[A-Za-z][A-Za-z0-9-]*")
+        ? name
+        : "[" + (own instanceof Inet6Address ? "IPv6:" : "") + own.getHostAddress() + "]";
   }
 
   private static PartialDeliveryException partial(MailAddress address, SendFailedException e) {
@@ -104,8 +131,6 @@ final class Mail {
     settings.put("mail.smtp.timeout", (int) timeout.toMillis());
     settings.put("mail.smtp.sendpartial", true);
     settings.put("mail.smtp.quitwait", false);
-    // Given, so that the machine's name is not looked up.
-    settings.put("mail.smtp.localhost", "barnabas");
     settings.put("mail.from", address.from());
     return settings;
   }
@@ -129,6 +154,10 @@ final class Mail {
     String reason = String.valueOf(failure.getMessage()).strip();
     if (reason.contains("STARTTLS is required")) {
       return "the server offers no STARTTLS, and a password is never sent without TLS, nor mail with certificate=";
+    }
+    if (reason.contains("5.7.139")) {
+      return reason
+          + "; Microsoft 365 takes no password here, so send to your domain's MX host on port 25, without a user";
     }
     Exception cause = failure.getNextException();
     if (cause == null) {

@@ -96,13 +96,15 @@ public final class Outbox {
    * The next message for a channel. Its notices are returned again until {@link #delivered} is
    * called.
    */
-  synchronized Optional<NoticeBatch> next(Channel channel, String label, long nowMs) {
+  synchronized Optional<NoticeBatch> next(
+      Channel channel, String label, long nowMs, int maxNotices) {
     if (waiting(channel) == 0) {
       return Optional.empty();
     }
     long next = positions.getOrDefault(channel, end());
     long first = Math.max(next, start);
-    return Optional.of(NoticeBatch.of(channel, label, from(next), first, first - next, nowMs));
+    return Optional.of(
+        NoticeBatch.of(channel, label, from(next), first, first - next, nowMs, maxNotices));
   }
 
   synchronized void delivered(NoticeBatch bundle) {

@@ -96,9 +96,14 @@ final class Webhook {
       throw new RateLimitedException(
           status, TimeUnit.SECONDS.toMillis(Math.clamp(seconds, 1, MAX_RATE_LIMIT_SECONDS)));
     }
+    if (response.statusCode() > 500) {
+      throw new IOException(status);
+    }
+    if (response.statusCode() >= 400) {
+      throw new RefusedMessageException(status);
+    }
     if (response.statusCode() >= 300) {
-      throw new IOException(
-          status + (response.statusCode() < 400 ? ": redirects are not followed" : ""));
+      throw new IOException(status + ": redirects are not followed");
     }
   }
 
@@ -114,6 +119,6 @@ final class Webhook {
         told.substring(0, Math.min(told.length(), MAX_REASON_CHARS)) + " (errcode " + code + ")";
     throw RATE_LIMITED.contains(code)
         ? new RateLimitedException(reason, TimeUnit.SECONDS.toMillis(RATE_LIMIT_SECONDS))
-        : new IOException(reason);
+        : new RefusedMessageException(reason);
   }
 }

@@ -53,7 +53,12 @@ class AlertsTest {
     List<String> posted = new ArrayList<>();
     for (long lag : lags) {
       posted.addAll(
-          posted(alerts.add(check.add(List.of(committing(lag)), _ -> Map.of()), _ -> true, nowMs)));
+          posted(
+              alerts.add(
+                  check.add(List.of(committing(lag)), _ -> Map.of()),
+                  _ -> true,
+                  check::explainEnd,
+                  nowMs)));
     }
     return posted;
   }
@@ -134,6 +139,30 @@ class AlertsTest {
   }
 
   @Test
+  void whatWasPostedIsResolvedAloudUnderASilence() {
+    assertThat(sample(1, 2, 3, 4, 5, 6)).hasSize(1);
+    alerts.silence(new Silence("*", Long.MAX_VALUE), nowMs);
+
+    assertThat(sample(0)).singleElement().asString().startsWith("Resolved");
+  }
+
+  @Test
+  void aRemovedOrRaisedThresholdIsNoRecovery() {
+    for (Runnable change :
+        List.<Runnable>of(
+            () -> check.remove("mail"), () -> check.set(new LagThreshold("mail", 9_000, 0)))) {
+      check.set(new LagThreshold("mail", 10, 0));
+      assertThat(sample(500)).hasSize(1);
+
+      change.run();
+
+      assertThat(sample(500))
+          .containsExactly(
+              "Resolved: the lag threshold of group mail was changed or removed. Its lag is 500.");
+    }
+  }
+
+  @Test
   void whatWasNeverPostedIsResolvedInSilence() {
     alerts.silence(new Silence("*", 2_000), nowMs);
     sample(1, 2, 3, 4, 5, 6);
@@ -175,7 +204,8 @@ class AlertsTest {
 
   @Test
   void failedFoldersAreTold(@TempDir Path folder) {
-    assertThat(new BrokerCheck(List.of(folder.resolve("gone"))).add(ReplicaFigures.HEALTHY))
+    assertThat(
+            new BrokerCheck(List.of(folder.resolve("gone"))).add(ReplicaFigures.HEALTHY, List.of()))
         .extracting(Finding::kind)
         .containsExactly(Kind.DIRECTORY_FAILED);
   }
@@ -184,11 +214,13 @@ class AlertsTest {
   void corruptionIsAnAlertEvenIfItsRepairIsOver() {
     BrokerCheck check = new BrokerCheck(List.of());
     ReplicaFigures repaired = new ReplicaFigures(0, 0, 1);
-    check.add(repaired);
+    check.add(repaired, List.of());
 
-    assertThat(check.add(repaired)).extracting(Finding::kind).containsExactly(Kind.REPLICA_CORRUPT);
-    IntStream.range(0, 30).forEach(_ -> check.add(repaired));
-    assertThat(check.add(repaired)).isEmpty();
+    assertThat(check.add(repaired, List.of()))
+        .extracting(Finding::kind)
+        .containsExactly(Kind.REPLICA_CORRUPT);
+    IntStream.range(0, 30).forEach(_ -> check.add(repaired, List.of()));
+    assertThat(check.add(repaired, List.of())).isEmpty();
   }
 
   @ParameterizedTest

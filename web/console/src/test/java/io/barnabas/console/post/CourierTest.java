@@ -94,10 +94,10 @@ class CourierTest {
     outbox.setChannels(List.of());
     outbox.setChannels(List.of(channel));
     outbox.add(notices(Outbox.MAX_NOTICES + 1, true));
-    assertThat(outbox.next(channel, "", 0)).isEmpty();
+    assertThat(outbox.next(channel, "", 0, 9)).isEmpty();
 
     outbox.add(notices(1, false));
-    assertThat(outbox.next(channel, "", 0).orElseThrow().text()).isEqualTo("alert 0");
+    assertThat(outbox.next(channel, "", 0, 9).orElseThrow().text()).isEqualTo("alert 0");
   }
 
   @Test
@@ -105,7 +105,49 @@ class CourierTest {
     Channel channel = new Channel(1, Channel.Kind.WEBHOOK, receiver.url());
     outbox.setChannels(List.of(channel));
     outbox.add(List.of(new Notice("n", "K", "", false, 0, "alert", "", false)));
-    assertThat(outbox.next(channel, "far: ", 3_600_000).orElseThrow().text())
+    assertThat(outbox.next(channel, "far: ", 3_600_000, 9).orElseThrow().text())
         .isEqualTo("far: 1970-01-01T00:00:00Z alert");
+  }
+
+  @Test
+  void aNoticeThatIsRefusedForGoodBlocksNoOther() throws InterruptedException {
+    receiver.refuseAllWith("alert 20");
+    post(Channel.Kind.WECHAT, "", 30);
+
+    List<String> lines = new ArrayList<>();
+    while (lines.size() < 30) {
+      lines.addAll(receiver.next().text().substring("Barnabas: ".length()).lines().toList());
+    }
+
+    assertThat(lines.remove(20)).startsWith("Alert K is firing. This channel refused its text");
+    assertThat(lines)
+        .isEqualTo(
+            IntStream.range(0, 30).filter(i -> i != 20).mapToObj(i -> "alert " + i).toList());
+  }
+
+  @Test
+  void aChannelThatRefusedEverythingLosesNothing() throws InterruptedException {
+    IntStream.range(0, 11).forEach(_ -> receiver.refuseOnce(403, "no"));
+    post(Channel.Kind.WEBHOOK, "", 4);
+
+    List<String> lines = new ArrayList<>();
+    while (!lines.contains("alert 3")) {
+      lines.addAll(receiver.next().text().lines().toList());
+    }
+
+    assertThat(lines).containsSubsequence("alert 0", "alert 1", "alert 2", "alert 3");
+  }
+
+  @Test
+  void oneLongNoticeIsShortenedToFit() throws InterruptedException {
+    outbox.setChannels(List.of(new Channel(1, Channel.Kind.WECHAT, receiver.url())));
+    outbox.add(
+        List.of(new Notice("n", "K", "", false, Long.MAX_VALUE, "消".repeat(3_000), "", false)));
+    courier.wake();
+
+    String text = receiver.next().text();
+
+    assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeBetween(1_700, 2_048);
+    assertThat(text).endsWith("消...");
   }
 }

@@ -191,7 +191,7 @@ class MailTest {
     CompletableFuture<List<String>> visit = serve(Offer.NO_TLS, "250 ok");
     assertThatThrownBy(() -> send("smtp://" + LOGIN + "127.0.0.1"))
         .hasMessageContaining("a password is never sent without TLS");
-    assertThat(visit.join()).containsExactly("EHLO barnabas");
+    assertThat(visit.join()).containsExactly("EHLO [127.0.0.1]");
   }
 
   @Test
@@ -200,14 +200,14 @@ class MailTest {
     Channel channel = new Channel(1, Channel.Kind.EMAIL, url("smtp://" + LOGIN + "127.0.0.1"));
     assertThatThrownBy(() -> Post.to(channel, TEXT))
         .hasMessageContainingAll("PKIX", "#certificate=");
-    assertThat(visit.join()).containsExactly("EHLO barnabas", "STARTTLS");
+    assertThat(visit.join()).containsExactly("EHLO [127.0.0.1]", "STARTTLS");
   }
 
   @Test
   void noPasswordIsSentToTheCertificateOfAnotherName() {
     CompletableFuture<List<String>> visit = serve(Offer.STARTTLS, "250 ok");
     assertThatThrownBy(() -> send("smtp://" + LOGIN + "localhost")).isInstanceOf(IOException.class);
-    assertThat(visit.join()).containsExactly("EHLO barnabas", "STARTTLS");
+    assertThat(visit.join()).containsExactly("EHLO [127.0.0.1]", "STARTTLS");
   }
 
   @Test
@@ -271,12 +271,12 @@ class MailTest {
     CompletableFuture<List<String>> visit = serve(Offer.STARTTLS, "250 ok");
     assertThatThrownBy(() -> sendTrusting("smtp://" + LOGIN + "127.0.0.1", "0".repeat(64)))
         .hasMessageContaining("another fingerprint");
-    assertThat(visit.join()).containsExactly("EHLO barnabas", "STARTTLS");
+    assertThat(visit.join()).containsExactly("EHLO [127.0.0.1]", "STARTTLS");
 
     visit = serve(Offer.NO_TLS, "250 ok");
     assertThatThrownBy(() -> sendTrusting("smtp://127.0.0.1", fingerprint))
         .hasMessageContaining("no STARTTLS");
-    assertThat(visit.join()).containsExactly("EHLO barnabas");
+    assertThat(visit.join()).containsExactly("EHLO [127.0.0.1]");
   }
 
   @Test

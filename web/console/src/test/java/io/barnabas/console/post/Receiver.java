@@ -22,6 +22,8 @@ public final class Receiver implements AutoCloseable {
   private final Queue<Refusal> refusals = new ConcurrentLinkedQueue<>();
   private final BlockingQueue<Message> accepted = new LinkedBlockingQueue<>();
 
+  private volatile String forbidden = "\0";
+
   private record Refusal(int status, String body) {}
 
   public record Message(String query, JsonNode body) {
@@ -39,7 +41,10 @@ public final class Receiver implements AutoCloseable {
     try (exchange) {
       JsonNode body =
           Objects.requireNonNull(Json.document(exchange.getRequestBody().readAllBytes()));
-      Refusal refusal = refusals.poll();
+      Refusal refusal =
+          body.toString().contains(forbidden)
+              ? new Refusal(200, "{\"errcode\":40058}")
+              : refusals.poll();
       Refusal response = refusal == null ? new Refusal(200, "{\"errcode\":0}") : refusal;
       byte[] bytes = response.body().getBytes(StandardCharsets.UTF_8);
       exchange.getResponseHeaders().set("Retry-After", "7");
@@ -53,6 +58,10 @@ public final class Receiver implements AutoCloseable {
 
   public void refuseOnce(int status, String body) {
     refusals.add(new Refusal(status, body));
+  }
+
+  void refuseAllWith(String text) {
+    forbidden = text;
   }
 
   public String url() {
