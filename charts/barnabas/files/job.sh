@@ -17,5 +17,5 @@ provision() {
   until cp "$release/declared.json" /tmp && [[ $(sha256sum < /tmp/declared.json) == "$DECLARED"* ]]; do
     in_turn sleep 2
   done
-  in_turn barnabas provision "${cluster[@]}" "$@" /tmp/declared.json
+  in_turn barnabas provision "${cluster[@]}" --execute "$@" /tmp/declared.json
 }

@@ -3,7 +3,7 @@
 # Runs as a Deployment, because Helm can neither change a Job nor roll one back.
 in_turn barnabas pod "${cluster[@]}" await --brokers "$BROKERS" --fenced-wait 30
 for ((pause = 5; pause <= 320; pause *= 2)); do
-  if provision --partitions "$PARTITIONS" --replication-factor "$REPLICATION_FACTOR"; then break; fi
+  if provision --earlier-users keep --partitions "$PARTITIONS" --replication-factor "$REPLICATION_FACTOR"; then break; fi
   in_turn sleep "$pause"
 done
 in_turn sleep infinity

@@ -47,12 +47,15 @@ public record QuorumMember(
   /** The addresses that are not a node's own. */
   public static List<InetSocketAddress> othersThan(
       InetSocketAddress own, List<InetSocketAddress> all) {
+    // Nodes on one machine may differ only in their loopback addresses.
+    boolean hasLocalhost =
+        LOOPBACK.contains(own.getHostString()) || !own.getHostString().startsWith("127.");
     return all.stream()
         .filter(
             other ->
                 other.getPort() != own.getPort()
                     || !(other.getHostString().equalsIgnoreCase(own.getHostString())
-                        || LOOPBACK.contains(other.getHostString())))
+                        || (hasLocalhost && LOOPBACK.contains(other.getHostString()))))
         .toList();
   }
 }

@@ -3,14 +3,18 @@ package io.barnabas.cli.cluster;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.UsageException;
 import io.barnabas.cli.cluster.balance.BalanceCommand;
+import io.barnabas.cli.cluster.balance.ReplicateCommand;
+import io.barnabas.cli.cluster.grow.InitCommand;
 import io.barnabas.cli.cluster.hosts.DistributeCommand;
 import io.barnabas.cli.cluster.hosts.DrainCommand;
 import io.barnabas.cli.cluster.hosts.JoinCommand;
 import io.barnabas.cli.cluster.hosts.LeaveCommand;
+import io.barnabas.cli.cluster.hosts.MayStopCommand;
 import io.barnabas.cli.cluster.hosts.RollingRestartCommand;
 import io.barnabas.cli.cluster.hosts.StartCommand;
 import io.barnabas.cli.cluster.hosts.StatusCommand;
 import io.barnabas.cli.cluster.hosts.StopCommand;
+import io.barnabas.cli.container.InstalledImage;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -30,7 +34,10 @@ public final class ClusterCommand implements Callable<Integer> {
         .addSubcommand(new StatusCommand(console))
         .addSubcommand(new RollingRestartCommand(console))
         .addSubcommand(new BalanceCommand(console))
+        .addSubcommand(new InitCommand(console, InstalledImage.find().isPresent()))
         .addSubcommand(new JoinCommand(console))
+        .addSubcommand(new ReplicateCommand(console))
+        .addSubcommand(new MayStopCommand(console))
         .addSubcommand(new DrainCommand(console))
         .addSubcommand(new LeaveCommand(console));
   }
@@ -38,6 +45,6 @@ public final class ClusterCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     throw new UsageException(
-        "say what to do: try, distribute, start, stop, status, rolling-restart, balance, join, drain or leave");
+        "say what to do: try, distribute, start, stop, status, rolling-restart, balance, init, join, replicate, may-stop, drain or leave");
   }
 }

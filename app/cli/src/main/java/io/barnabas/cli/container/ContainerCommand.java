@@ -4,15 +4,20 @@ import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.PropertyLine;
 import io.barnabas.cli.Tool;
+import io.barnabas.cli.cluster.grow.ClusterLayout;
+import io.barnabas.cli.provision.ProvisionCommand;
 import io.barnabas.cli.secure.ContainerSecurity;
 import io.barnabas.cli.storage.LogDirectories;
 import io.barnabas.cli.storage.StorageCommand;
 import io.barnabas.client.ClientException;
+import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.config.BrokerConfig;
 import io.barnabas.config.HostDefaults;
 import io.barnabas.config.InvalidConfigException;
+import io.barnabas.config.Listener;
 import io.barnabas.config.SecurityFiles;
 import io.barnabas.environment.real.NioVolume;
+import io.barnabas.environment.text.UserText;
 import io.barnabas.environment.text.UserTextException;
 import io.barnabas.log.directory.DirectorySurvey;
 import java.io.IOException;
@@ -111,6 +116,7 @@ public final class ContainerCommand implements Callable<Integer> {
       if (skipsFormat) {
         return 0;
       }
+      writeProvisioning(target, values);
       settings.warnings().forEach(it -> console.err().println("Warning: " + it));
       console.out().println("Data is kept in " + String.join(", ", config.storage().logDirs()));
       return format(target, config, settings.scramUsers());
@@ -119,6 +125,32 @@ public final class ContainerCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new ClientException(
           "can't write the settings; TMPDIR names the folder for them: " + e, e);
+    }
+  }
+
+  /**
+   * Checks the declared topics and users, and leaves them beside the settings. The entry point
+   * applies them when the broker runs, at the address in a second file.
+   */
+  private void writeProvisioning(Path settings, Map<String, String> values) throws IOException {
+    Path declared = Path.of(settings + ".yaml");
+    Files.deleteIfExists(declared);
+    String name = "BARNABAS_PROVISION";
+    String file = container.variables().getOrDefault(name + "_FILE", "");
+    // Unlike other values, this one keeps the indentation of its first line.
+    String text =
+        file.isBlank()
+            ? container.variables().getOrDefault(name, "")
+            : UserText.read(container.path(file));
+    if (!text.isBlank()) {
+      ProvisionCommand.check(text, name);
+      Listener own =
+          new ClusterLayout(BrokerConfig.parse(values, new HostDefaults(1, "data"))).interBroker();
+      Files.writeString(
+          Path.of(settings + ".server"),
+          new BrokerAddress(own.host().isEmpty() ? "localhost" : own.host(), own.port())
+              .toString());
+      Files.writeString(declared, text);
     }
   }
 
@@ -148,7 +180,8 @@ public final class ContainerCommand implements Callable<Integer> {
             .flatMap(name -> container.get(name).stream())
             .findFirst();
     boolean isSkipped =
-        container.get("KAFKA_SKIP_KRAFT_STORAGE_INIT").orElse("").matches("(?i)true|yes|1");
+        container.get("KAFKA_SKIP_KRAFT_STORAGE_INIT").orElse("").matches("(?i)true|yes|1")
+            || container.get(ContainerSettings.CLUSTER).isPresent();
     // Other nodes generate a cluster id or fetch it from the controllers.
     boolean needsId =
         config.cluster().isController()

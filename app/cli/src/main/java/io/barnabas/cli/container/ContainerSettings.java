@@ -1,5 +1,10 @@
 package io.barnabas.cli.container;
 
+import io.barnabas.cli.cluster.grow.ClusterLayout;
+import io.barnabas.cli.storage.LogDirectories;
+import io.barnabas.client.ClientException;
+import io.barnabas.config.BrokerConfig;
+import io.barnabas.config.HostDefaults;
 import io.barnabas.config.SecurityFiles;
 import io.barnabas.environment.text.UserProperties;
 import java.io.IOException;
@@ -19,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * precedence.
  */
 final class ContainerSettings {
+  /** Names the hosts of a cluster's controllers. */
+  static final String CLUSTER = "BARNABAS_CLUSTER";
+
   private static final String LISTENERS = "listeners";
   private static final String ADVERTISED = "advertised.listeners";
   private static final String PUBLISHED = "PLAINTEXT://localhost:9092";
@@ -69,6 +77,33 @@ final class ContainerSettings {
       scramUsers.addAll(new BitnamiSecurity(container, settings).apply());
     }
     addLogDirs(!given.isEmpty());
+    container.get(CLUSTER).ifPresent(hosts -> addCluster(List.of(hosts.split("[,\\s]+"))));
+  }
+
+  /** The container that has the data founds the quorum, and the empty ones join it. */
+  private void addCluster(List<String> hosts) {
+    if (isSet("controller.quorum.voters")) {
+      throw new ClientException(
+          CLUSTER
+              + " replaces KAFKA_CONTROLLER_QUORUM_VOTERS. While the node runs as before, run kafka-features.sh --bootstrap-server HOST:PORT upgrade --feature kraft.version=1. Then remove that variable");
+    }
+    BrokerConfig config = BrokerConfig.parse(settings, new HostDefaults(1, "data"));
+    ClusterLayout layout = new ClusterLayout(config);
+    String host = layout.interBroker().host();
+    boolean isController = hosts.contains(host);
+    if (!isController && !isSet("node.id")) {
+      throw new ClientException(
+          "%s lists %s, but this node advertises '%s' to the others. Put its listed name into KAFKA_ADVERTISED_LISTENERS, or give a further broker a KAFKA_NODE_ID"
+              .formatted(CLUSTER, hosts, host));
+    }
+    settings.keySet().removeIf(ClusterLayout.REPLACED.asMatchPredicate());
+    settings.putAll(layout.at(host, isController, hosts));
+    if (!isSet("broker.id")
+        && config.storage().logDirs().stream()
+            .map(Path::of)
+            .noneMatch(LogDirectories::isFormatted)) {
+      settings.putIfAbsent("node.id", Integer.toString(hosts.indexOf(host) + 1));
+    }
   }
 
   private void addLogDirs(boolean hasKafkaVariables) throws IOException {

@@ -12,6 +12,7 @@ import io.barnabas.cli.doctor.DoctorCommand;
 import io.barnabas.cli.metadata.BackupCommand;
 import io.barnabas.cli.metadata.MetadataCommand;
 import io.barnabas.cli.metadata.RestoreCommand;
+import io.barnabas.cli.provision.ProvisionCommand;
 import io.barnabas.cli.secure.SecureCommand;
 import io.barnabas.cli.ship.ShipCommand;
 import io.barnabas.cli.trial.TrialCommand;
@@ -69,6 +70,6 @@ public final class BarnabasCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     throw new UsageException(
-        "say what to do: backup, cluster, demo, doctor, dump, import-kafka, metadata, password, report, restore, rollback, secure, ship, trial or verify");
+        "say what to do: backup, cluster, demo, doctor, dump, import-kafka, metadata, password, provision, report, restore, rollback, secure, ship, trial or verify");
   }
 }

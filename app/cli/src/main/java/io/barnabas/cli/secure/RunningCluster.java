@@ -15,6 +15,7 @@ import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,30 +32,23 @@ record RunningCluster(String servers, Path authority, String nodePassword) {
   private static final int TIMEOUT_MS = 15_000;
 
   Cluster connect() {
-    return connect(servers);
+    return connect(servers, Map.of("ssl.truststore.location", authority.toString()), nodePassword);
   }
 
-  private Cluster connect(String addresses) {
-    return Cluster.of(
-        new ClientProperties(
-            Map.of(
-                "bootstrap.servers",
-                addresses,
-                "bootstrap.patience.ms",
-                "0",
-                "default.api.timeout.ms",
-                "15000",
-                "security.protocol",
-                "SASL_SSL",
-                "sasl.mechanism",
-                SecurityFolder.MECHANISM,
-                "sasl.jaas.config",
-                SecurityFolder.loginModule(SecurityFiles.NODE_USER, nodePassword),
-                "ssl.truststore.type",
-                "PEM",
-                "ssl.truststore.location",
-                authority.toString())),
-        "barnabas-cli");
+  /**
+   * @param trust the setting that has the CA's certificate
+   */
+  static Cluster connect(String servers, Map<String, String> trust, String nodePassword) {
+    Map<String, String> settings = new HashMap<>(trust);
+    settings.put("bootstrap.servers", servers);
+    settings.put("bootstrap.patience.ms", "0");
+    settings.put("default.api.timeout.ms", Integer.toString(TIMEOUT_MS));
+    settings.put("security.protocol", "SASL_SSL");
+    settings.put("sasl.mechanism", SecurityFolder.MECHANISM);
+    settings.put(
+        "sasl.jaas.config", SecurityFolder.loginModule(SecurityFiles.NODE_USER, nodePassword));
+    settings.put("ssl.truststore.type", "PEM");
+    return Cluster.of(new ClientProperties(settings), "barnabas-cli");
   }
 
   /**

@@ -125,13 +125,18 @@ record SecurityFolder(Path path, Path home, Ownership owners) {
         : Optional.empty();
   }
 
-  /** Makes a certificate for a broker that has these names; its authority is made at first. */
-  void certify(List<String> hosts) throws IOException, GeneralSecurityException {
+  /** Makes the folder, or opens it to the broker's user. */
+  void create() throws IOException {
     if (!Files.exists(path)) {
       owners.give(Files.createDirectory(path), owners.operator(), "rwxr-xr-x");
     } else if (!Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_EXECUTE)) {
       owners.give(path.toRealPath(), owners.service(), "rwxr-x---");
     }
+  }
+
+  /** Makes a certificate for a broker that has these names; its authority is made at first. */
+  void certify(List<String> hosts) throws IOException, GeneralSecurityException {
+    create();
     Identity broker = issue(hosts);
     owners.write(
         broker(),

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  * @param mark its byte order mark
  */
 record ServerSettings(Path file, Charset charset, String mark, String text, BrokerConfig config) {
-  private static final String TITLE = "# Written by barnabas secure";
+  static final String TITLE = "# Written by barnabas secure";
 
   /** Names that would have no effect any more, or contradict the new ones. */
   static final Pattern OBSOLETE =
@@ -77,6 +78,22 @@ record ServerSettings(Path file, Charset charset, String mark, String text, Brok
    */
   void add(Map<String, String> settings, Ownership owners) throws IOException {
     boolean isFirst = !isSecured();
+    String title =
+        TITLE
+            + (isFirst
+                ? ". The passwords are in config/security; without these lines everybody is let in."
+                : ", at a later run.");
+    add(title, settings, name -> isFirst && OBSOLETE.matcher(name).matches(), owners);
+  }
+
+  /**
+   * The same under another title.
+   *
+   * @param isObsolete the settings that are commented out too
+   */
+  void add(
+      String title, Map<String, String> settings, Predicate<String> isObsolete, Ownership owners)
+      throws IOException {
     String kept =
         ENTRY
             .matcher(text.replace("\u001A", ""))
@@ -84,21 +101,13 @@ record ServerSettings(Path file, Charset charset, String mark, String text, Brok
                 entry -> {
                   String name = entry.group(1);
                   boolean isReplaced =
-                      name != null
-                          && (settings.containsKey(name)
-                              || (isFirst && OBSOLETE.matcher(name).matches()));
+                      name != null && (settings.containsKey(name) || isObsolete.test(name));
                   return Matcher.quoteReplacement(
                       isReplaced
                           ? "#" + entry.group().replaceAll("\r\n|\r|\n", "$0#")
                           : entry.group());
                 });
-    StringBuilder added =
-        new StringBuilder(
-            "\n\n"
-                + TITLE
-                + (isFirst
-                    ? ". The passwords are in config/security; without these lines everybody is let in.\n"
-                    : ", at a later run.\n"));
+    StringBuilder added = new StringBuilder("\n\n" + title + "\n");
     settings.forEach((name, value) -> added.append(PropertyLine.of(name, value)));
     byte[] whole =
         (mark

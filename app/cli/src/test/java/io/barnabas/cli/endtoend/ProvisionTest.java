@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProvisionTest {
   private static final String KEPT =
@@ -21,15 +23,18 @@ class ProvisionTest {
   private static final String DENIED =
       "{'type': 'group', 'name': 'g', 'deny': true, 'host': '127.0.0.2', 'operations': ['Read']}";
 
+  private static final Map<String, String> SECURED =
+      Map.of(
+          "authorizer.class.name",
+          "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+          "super.users",
+          "User:ANONYMOUS");
+
   @TempDir Path folder;
 
   @Test
   void aUserGetsExactlyTheDeclaredAclsAndOthersKeepTheirs() throws IOException {
-    Map<String, String> settings =
-        Map.of(
-            "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-            "super.users", "User:ANONYMOUS");
-    try (TestBroker broker = TestBroker.start(folder.resolve("data"), settings)) {
+    try (TestBroker broker = TestBroker.start(folder.resolve("data"), SECURED)) {
       provision(broker, "bob", DENIED);
       provision(broker, "ann", KEPT + "," + DENIED);
       assertThat(acls(broker, "ann"))
@@ -45,26 +50,114 @@ class ProvisionTest {
 
   @Test
   void aRollbackRemovesTheUsersThatOnlyALaterRevisionDeclared() throws IOException {
-    Map<String, String> settings =
-        Map.of(
-            "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-            "super.users", "User:ANONYMOUS");
-    try (TestBroker broker = TestBroker.start(folder.resolve("data"), settings)) {
+    try (TestBroker broker = TestBroker.start(folder.resolve("data"), SECURED)) {
       broker.run(
           ConfigsCommand::new, "--alter --user manual --add-config SCRAM-SHA-512=[password=x]");
-      provision(broker, "kept", KEPT);
+      provision(broker, "kept", KEPT, "--earlier-users=keep");
       provision(broker, "added", KEPT, "--earlier-users=forget");
 
-      provision(broker, "ann", KEPT);
+      provision(broker, "byFile", KEPT);
+      provision(broker, "ann", KEPT, "--earlier-users=keep");
       provision(broker, "ann", KEPT, "--earlier-users=delete");
 
       assertThat(broker.run(ConfigsCommand::new, "--describe --entity-type users").out())
-          .contains("'ann'", "'kept'", "'manual'")
+          .contains("'ann'", "'kept'", "'manual'", "'byFile'")
           .doesNotContain("added");
       assertThat(broker.run(AclsCommand::new, "--list").out())
           .contains("User:kept")
           .doesNotContain("added");
     }
+  }
+
+  @Test
+  void aFileIsComparedAppliedAndExported() throws IOException {
+    Files.writeString(folder.resolve("shop-login"), "wonderland\r\n");
+    String yaml =
+        """
+        topics:
+          orders: {partitions: 2, config: {retention.ms: 2.592e+09, cleanup.policy: [compact, delete], min.cleanable.dirty.ratio: 1}}
+          2027:
+        users:
+          shop:
+            secret: shop-login
+            acls:
+              - {type: Topic, name: orders, operations: [Read, Write]}
+          Group:devs:
+            acls: [{type: Cluster, operations: DescribeConfigs}]
+        """;
+    try (TestBroker broker = TestBroker.start(folder.resolve("data"), SECURED)) {
+      assertThat(run(broker, yaml).out())
+          .contains(
+              "topics.orders + create it",
+              "users.shop + allow Write on Topic orders",
+              "Nothing is changed yet");
+      assertThat(run(broker, yaml).out()).contains("+ create it");
+
+      assertThat(run(broker, yaml, "--execute").exitCode()).isZero();
+      assertThat(run(broker, yaml).out()).endsWith("There is no difference.\n");
+
+      String edited =
+          yaml.replace("2.592e+09", "1000000")
+              .replace("partitions: 2", "partitions: 3")
+              .replace(", Write", "")
+              .replace("  2027:\n", "");
+      assertThat(run(broker, edited, "--execute").out())
+          .contains(
+              "~ partitions: 2 -> 3",
+              "~ retention.ms: 2592000000 -> 1000000",
+              "- allow Write on Topic orders");
+      String exported =
+          ToolRun.of(
+                  BarnabasCommand::create,
+                  "provision",
+                  "--export",
+                  "--bootstrap-server",
+                  broker.server())
+              .out();
+      assertThat(exported)
+          .contains("2027", "retention.ms: \"1000000\"", "Group:devs")
+          .doesNotContain("Write");
+      assertThat(run(broker, exported).out()).isEqualTo("There is no difference.\n");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          topic: {a: {}}                                    | neither topics nor users
+          topics: {a: {partition: 3}}                       | topics.a: partition is not one of
+          topics: {a: {partitions: many}}                   | topics.a: partitions has the wrong type
+          topics: {a: {partitions: 0}}                      | 1 or more
+          topics: {a: {}, a: {}}                            | Duplicate field 'a'
+          topics: {a: {config: {retention.ms: }}}           | each config needs a value
+          topics: {a: [}                                    | near line 1
+          users: {u: {password: x}}                         | users.u: password is not one of
+          users: {u: {acls: [{type: Topic, operations: [Read]}]}} | needs a name
+          """)
+  void aMistakeIsNamedBeforeTheClusterIsAsked(String yaml, String reason) throws IOException {
+    Path file = Files.writeString(folder.resolve("bad.yaml"), yaml);
+
+    ToolRun run = ToolRun.of(BarnabasCommand::create, "provision", "--execute", "" + file);
+
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.err()).contains(reason);
+  }
+
+  private ToolRun run(TestBroker broker, String yaml, String... options) throws IOException {
+    Path file = Files.writeString(folder.resolve("cluster.yaml"), yaml);
+    return ToolRun.of(
+        BarnabasCommand::create,
+        Stream.concat(
+                Stream.of(
+                    "provision",
+                    "--bootstrap-server",
+                    broker.server(),
+                    "--secrets=" + folder,
+                    "" + file),
+                Stream.of(options))
+            .toArray(String[]::new));
   }
 
   /** Uses PATH as the password variable, since any non-empty variable works. */
@@ -78,7 +171,8 @@ class ProvisionTest {
         ToolRun.of(
             BarnabasCommand::create,
             Stream.concat(
-                    Stream.of("provision", "--bootstrap-server", broker.server(), "" + file),
+                    Stream.of(
+                        "provision", "--execute", "--bootstrap-server", broker.server(), "" + file),
                     Stream.of(options))
                 .toArray(String[]::new));
     assertThat(run.exitCode()).as("%s", run).isZero();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.conformance.release.PreviousRelease;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -142,6 +143,59 @@ class ContainerPageTest {
     type(block("exec kafka-1 barnabas secure").replace("three-nodes", "one-node"));
     type(compose + "down; " + compose + "up --wait");
     assertOnlyAdminReads();
+  }
+
+  @Test
+  void composeDeclaresTopicsAndAnEditIsApplied() throws IOException {
+    String file =
+        "services:\n  kafka:\n    image: barnabas\n    container_name: barnabas\n    volumes: [/var/lib/barnabas]\n"
+            + block("BARNABAS_PROVISION: |");
+    String up = "cat > compose.yaml <<'END'\n%sEND\ndocker compose up -d";
+    String describe =
+        "docker exec barnabas kafka-topics.sh --bootstrap-server localhost:9092 --describe";
+
+    type(up.formatted(file));
+    docker.awaitLog("barnabas", "BARNABAS_PROVISION is applied");
+    assertThat(type(describe)).contains("PartitionCount: 6", "retention.ms=2592000000");
+
+    type(up.formatted(file.replace("2592000000", "3592000000")));
+    docker.awaitLog("barnabas", "BARNABAS_PROVISION is applied");
+    assertThat(type(describe)).contains("retention.ms=3592000000");
+
+    assertThat(refused("docker run --rm -e 'BARNABAS_PROVISION=topic: {}' barnabas"))
+        .contains("BARNABAS_PROVISION", "topics");
+  }
+
+  @Test
+  void aSecuredContainerGrowsToThree() throws IOException {
+    start(block("docker run").replaceAll("docker exec.*", ""));
+    type(WRITE);
+    start(block("docker restart"));
+    type(REMOVE + "; docker network create machines");
+
+    String variables = block("BARNABAS_CLUSTER=").strip();
+    for (String node : List.of("kafka1", "kafka2", "kafka3")) {
+      type(
+          "docker run -d --name %s --network machines -v %s:/var/lib/barnabas %s %s barnabas"
+              .formatted(
+                  node,
+                  node.equals("kafka1") ? "barnabas" : node,
+                  VOLUME,
+                  variables.replace("//kafka1", "//" + node)));
+    }
+    docker.awaitLog("kafka2", STARTED);
+    docker.awaitLog("kafka3", STARTED);
+    String asAdmin =
+        " --bootstrap-server kafka2:9092 --command-config config/security/client.properties";
+    type("docker exec kafka2 barnabas cluster replicate" + asAdmin);
+    type("docker exec kafka2 barnabas cluster may-stop --node 1 --wait 60" + asAdmin);
+    type("docker stop kafka1");
+
+    assertThat(
+            type(
+                "docker exec kafka3 kafka-console-consumer.sh --topic letters --from-beginning --max-messages 1"
+                    + asAdmin))
+        .contains("hello");
   }
 
   @Test

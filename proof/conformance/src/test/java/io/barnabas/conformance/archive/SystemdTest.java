@@ -118,6 +118,62 @@ class SystemdTest {
   }
 
   @Test
+  void aSecuredServiceIsJoinedByAnArchive() throws Exception {
+    machine.install();
+    machine.type(PRODUCE + "; barnabas secure; systemctl restart barnabas");
+
+    String said = machine.type("sudo barnabas cluster init 127.0.0.1 127.0.0.2 127.0.0.3");
+    machine.type(lineWith("systemctl restart", said));
+    unpackAt("127.0.0.2");
+    machine.type(
+        "cd /srv/node; %s 127.0.0.2 console.port=-1"
+            .formatted(lineWith("--token", said).replace("sudo ", "bin/")));
+
+    assertThat(machine.type(CONSUME + " -F /etc/barnabas/security/kcat.conf"))
+        .isEqualTo("secret\n");
+    assertThat(machine.readableByOthers("/etc/barnabas/se*"))
+        .containsExactly("/etc/barnabas/security/ca.pem");
+  }
+
+  @Test
+  void theServiceJoinsASecuredArchive() throws Exception {
+    machine.install();
+    unpackAt("127.0.0.2");
+    String said =
+        machine.type(
+            """
+            cd /srv/node
+            bin/barnabas secure 127.0.0.2
+            bin/kafka-server-start.sh -daemon config/server.properties
+            bin/barnabas cluster init 127.0.0.2 127.0.0.3 127.0.0.4
+            """);
+    machine.type("cd /srv/node;" + lineWith("while bin/kafka-server-stop.sh", said));
+
+    assertThat(machine.type(lineWith("--token", said).replace("bin/", "sudo ") + " 127.0.0.3"))
+        .contains("has joined");
+
+    machine.type("systemctl restart barnabas");
+    assertThat(machine.type("kcat -L -b 127.0.0.3 -F /etc/barnabas/security/kcat.conf"))
+        .contains("2 brokers");
+    assertThat(machine.readableByOthers("/etc/barnabas/se* /var/lib/barnabas*"))
+        .containsExactly("/etc/barnabas/security/ca.pem");
+  }
+
+  /** A second node beside the package's, without the console, whose port is taken. */
+  private void unpackAt(String host) throws IOException, InterruptedException {
+    machine.type(
+        """
+        mkdir /srv/node; tar -xf '%s' --strip-components=1 -C /srv/node
+        printf 'listeners=PLAINTEXT://%s:9092\\nconsole.port=-1\\n' >> /srv/node/config/server.properties
+        """
+            .formatted(Archive.made().getFirst(), host));
+  }
+
+  private static String lineWith(String words, String text) {
+    return text.lines().filter(it -> it.contains(words)).findFirst().orElseThrow();
+  }
+
+  @Test
   void eachLineHasItsPriorityInTheJournal() throws IOException {
     machine.install();
     String name = NoisyProvider.class.getName().replace('.', '/') + ".class";

@@ -166,10 +166,10 @@ final class OptionsScenario {
         Path.of("bad.json"),
         """
         {"topics": [{"name": "orders", "replicationFactor": 2}, {"name": "typo", "config": {"retension.ms": 1}}, {"name": "good"}],
-         "users": [{"name": "ann"}, {"name": "bob", "acls": [{"type": "Group", "name": "g", "operations": ["Write"]}]}]}
+         "users": [{"name": "ann", "passwordVariable": "UNSET"}, {"name": "bob", "acls": [{"type": "Group", "name": "g", "operations": ["Write"]}]}]}
         """);
     type("kubectl cp bad.json kafka-0:/tmp");
-    assertThat(tool("barnabas provision", "/tmp/bad.json || echo status $?"))
+    assertThat(tool("barnabas provision", "--execute /tmp/bad.json || echo status $?"))
         .contains(
             "topics.orders failed: it has fewer than 2",
             "retension.ms",

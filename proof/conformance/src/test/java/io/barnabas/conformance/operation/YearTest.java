@@ -63,17 +63,17 @@ class YearTest {
   }
 
   private void theClusterIsLookedAfter() {
+    assertThat(upTo("cluster replicate")).contains("The replication factor is 3");
     assertThat(upTo("--verify")).contains("orders-0");
-    assertThat(upTo("kafka-log-dirs.sh")).contains("\"broker\":3", "orders-5");
     assertThat(upTo("distribute"))
         .contains("keeps its settings", "Next: barnabas cluster rolling-restart");
     machines.type("test -d ../kafka2/barnabas-node/next");
     assertThat(upTo("rolling-restart")).contains("3 of 3").doesNotContain("pause");
+    assertThat(upTo("may-stop")).contains("Node 2 may stop");
     assertThat(upTo("cluster status"))
         .contains("all replicas are in sync")
         .doesNotContain("after a restart");
     assertThat(machines.type("bin/kafka-topics.sh --bootstrap-server kafka3:9092 --describe"))
-        .contains("retention.ms=86400000")
         .containsPattern("Partition: 0\\s+Leader: 1\\s+Replicas: 1,2,3");
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Chooses the replicas of one topic. It keeps existing replicas where possible, to minimize
  * copying, and prefers distinct racks to an even spread. Each instance is single-use.
  */
-final class ReplicaChoice {
+public final class ReplicaChoice {
   private final List<Integer> brokers;
   private final RackGoal racks;
   private final int factor;
@@ -26,14 +26,14 @@ final class ReplicaChoice {
    * @param brokers the brokers that may get new replicas; at least as many as the replication
    *     factor
    */
-  ReplicaChoice(List<Integer> brokers, RackGoal racks, int factor) {
+  public ReplicaChoice(List<Integer> brokers, RackGoal racks, int factor) {
     this.brokers = brokers;
     this.racks = racks;
     this.factor = factor;
   }
 
   /** Only adds or removes replicas; every leader stays. */
-  List<List<Integer>> resize(List<PartitionState> partitions) {
+  public List<List<Integer>> resize(List<PartitionState> partitions) {
     choose(partitions, _ -> true);
     return chosen;
   }

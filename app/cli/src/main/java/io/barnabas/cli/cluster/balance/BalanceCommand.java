@@ -5,7 +5,9 @@ import io.barnabas.cli.Console;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.metadata.ClusterView;
+import io.barnabas.client.metadata.TopicView;
 import io.barnabas.metadata.placement.Balance;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -49,12 +51,31 @@ public final class BalanceCommand implements Callable<Integer> {
         console.out().println("Nothing is moved yet: --execute does it.");
       } else if (plan.obstacles().isEmpty()) {
         requireAllReplicasUp(cluster);
-        console.out().println("The cluster is balanced" + (execute ? "." : ": nothing to move."));
+        console.out().println(verdict(cluster));
       } else {
         throw new ClientException("the cluster is not balanced: " + plan.obstacles().getFirst());
       }
     }
     return 0;
+  }
+
+  private String verdict(Cluster cluster) {
+    ClusterView view = cluster.describeAllTopics();
+    List<TopicView> topics = view.allTopics().stream().filter(it -> !it.internal()).toList();
+    long single =
+        topics.stream()
+            .filter(it -> it.partitions().stream().anyMatch(one -> one.replicas().size() == 1))
+            .count();
+    if (single == 0 || view.nodes().size() == 1) {
+      return "The cluster is balanced" + (execute ? "." : ": nothing to move.");
+    }
+    String risk =
+        "%d of %d topics have one replica, and are lost with a disk. Copy them with barnabas cluster replicate"
+            .formatted(single, topics.size());
+    if (single == topics.size()) {
+      throw new ClientException("the partitions are spread evenly, but " + risk);
+    }
+    return "The partitions are spread evenly, but " + risk + ".";
   }
 
   private static void requireAllReplicasUp(Cluster cluster) {

@@ -39,10 +39,14 @@ public final class MoveOptions {
    * @param leaving brokers that are to have nothing in the end
    */
   public Balancing balancing(Cluster cluster, Console console, Set<Integer> leaving) {
+    return new Balancing(
+        cluster, steps(cluster, console), leaving, Duration.ofSeconds(watchSeconds), console.out());
+  }
+
+  MoveSteps steps(Cluster cluster, Console console) {
     if (atOnce < 1 || watchSeconds < 0 || bytesPerSecond == 0) {
       throw new UsageException("--at-once and --throttle must be 1 or more, and --watch 0 or more");
     }
-    MoveSteps steps = new MoveSteps(cluster, console.out(), atOnce, bytesPerSecond);
-    return new Balancing(cluster, steps, leaving, Duration.ofSeconds(watchSeconds), console.out());
+    return new MoveSteps(cluster, console.out(), atOnce, bytesPerSecond);
   }
 }

@@ -3,6 +3,7 @@ package io.barnabas.cli.cluster.hosts;
 import static io.barnabas.cli.Patience.patiently;
 
 import io.barnabas.cli.cluster.balance.Balancing;
+import io.barnabas.cli.quorum.Voters;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;

@@ -5,6 +5,7 @@ import static io.barnabas.cli.Patience.patiently;
 
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
+import io.barnabas.cli.quorum.Voters;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ConfigAdmin;

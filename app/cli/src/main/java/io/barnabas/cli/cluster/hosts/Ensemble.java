@@ -1,16 +1,24 @@
 package io.barnabas.cli.cluster.hosts;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.cli.quorum.Voters;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.config.PropertiesText;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Sets up the ZooKeeper servers on the hosts that are marked for one. Each has its node's id. */
 final class Ensemble {
+  private static final int ANSWER_MS = 5_000;
   private static final String CONNECT = "zookeeper.connect";
 
   private final List<Seat> members;
@@ -87,5 +95,29 @@ final class Ensemble {
         text.toString(),
         values.getOrDefault("dataDir", ".").strip() + "/myid",
         seat.id() + "\n");
+  }
+
+  /** A ZooKeeper server tells its mode only while it is in step with a leader. */
+  static Voters votersOf(List<Installation> members) {
+    long nowMs = System.currentTimeMillis();
+    int leader = -1;
+    Map<Integer, Long> caughtUpMs = new TreeMap<>();
+    for (Installation member : members) {
+      String state = stateOf(addressIn(member.setting("zookeeper.connect"), member.host()));
+      caughtUpMs.put(member.id(), state.contains("Mode: ") ? nowMs : -1);
+      leader = state.contains("Mode: leader") ? member.id() : leader;
+    }
+    return new Voters(leader, nowMs, caughtUpMs, Map.of());
+  }
+
+  private static String stateOf(BrokerAddress server) {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(server.host(), server.port()), ANSWER_MS);
+      socket.setSoTimeout(ANSWER_MS);
+      socket.getOutputStream().write("srvr".getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    } catch (IOException down) {
+      return "";
+    }
   }
 }

@@ -1,13 +1,19 @@
 package io.barnabas.cli.cluster.hosts;
 
+import io.barnabas.cli.quorum.Voters;
 import io.barnabas.client.Cluster;
+import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.config.BrokerConfig;
+import io.barnabas.console.cluster.HealthReading;
 import io.barnabas.metadata.placement.Redundancy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Holds what a running cluster says of itself at one moment.
@@ -15,11 +21,13 @@ import java.util.Optional;
  * @param nodes those that should be in it
  */
 record Health(List<Installation> nodes, ClusterView view, Voters voters) {
+  private static final int PROBE_MS = 8_000;
+
   static Health of(Cluster cluster, List<Installation> nodes) {
     List<Installation> zooKeepers =
         nodes.stream().filter(node -> node.host().hasZooKeeper()).toList();
     Voters voters =
-        zooKeepers.isEmpty() ? Voters.ofControllers(cluster) : Voters.ofZooKeepers(zooKeepers);
+        zooKeepers.isEmpty() ? Voters.ofControllers(cluster) : Ensemble.votersOf(zooKeepers);
     return new Health(nodes, cluster.describeAllTopics(), voters);
   }
 
@@ -38,6 +46,23 @@ record Health(List<Installation> nodes, ClusterView view, Voters voters) {
                           topic.name(), it.index(), it.replicas(), it.inSyncReplicas())));
     }
     return new Redundancy(voters.all(), voters.inTouchSince(sinceMs), partitions);
+  }
+
+  /**
+   * What would fail if a node stopped now. Kafka's metadata lists a dead broker for some seconds,
+   * so each is asked.
+   *
+   * @param allowsOutage whether to pass over what would also fail with all nodes in sync
+   */
+  Optional<String> objectionTo(int node, Cluster cluster, boolean allowsOutage) {
+    Set<Integer> silent = new TreeSet<>(HealthReading.of(cluster, PROBE_MS).unreachable());
+    silent.remove(node);
+    if (!silent.isEmpty()) {
+      return Optional.of("brokers %s do not respond".formatted(silent));
+    }
+    Map<String, Integer> minIsr =
+        new ConfigAdmin(cluster).minIsrByTopic(List.copyOf(view.topics().keySet()));
+    return redundancy(0).objectionTo(node, topic -> minIsr.getOrDefault(topic, 1), allowsOutage);
   }
 
   /** Says which node has yet to take its place. */

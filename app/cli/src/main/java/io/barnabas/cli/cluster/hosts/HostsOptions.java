@@ -61,17 +61,27 @@ final class HostsOptions {
         : " " + option + " " + ShellWord.of(value);
   }
 
+  void requireNoHosts() {
+    if (hosts != null) {
+      throw new UsageException("--hosts and --token exclude each other");
+    }
+  }
+
+  @Nullable Path commandConfig() {
+    return commandConfig;
+  }
+
+  Duration timeout() {
+    return Duration.ofSeconds(timeoutSeconds);
+  }
+
   Fleet fleet(Console console) {
     if (hosts == null) {
       throw new UsageException("--hosts is missing: a file with one host name a line");
     }
     Ssh shell = new Ssh(List.of(ssh.strip().split("\\s+", -1)), folder.replaceFirst("^~/", ""));
     return new Fleet(
-        new HostsFile(new TextFile(hosts)),
-        shell,
-        this::client,
-        Duration.ofSeconds(timeoutSeconds),
-        console.out());
+        new HostsFile(new TextFile(hosts)), shell, this::client, timeout(), console.out());
   }
 
   private Cluster client(List<Installation> nodes) {

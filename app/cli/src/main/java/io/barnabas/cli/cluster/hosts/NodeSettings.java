@@ -1,20 +1,17 @@
 package io.barnabas.cli.cluster.hosts;
 
+import io.barnabas.cli.cluster.grow.ClusterLayout;
 import io.barnabas.client.ClientException;
 import io.barnabas.config.Listener;
 import io.barnabas.config.Listeners;
-import io.barnabas.config.PropertiesText;
 import io.barnabas.config.SecurityFiles;
 import io.barnabas.config.ZooKeeperSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Writes each node's server.properties: what all have in common, and below it the node's id and
@@ -23,8 +20,6 @@ import java.util.stream.Stream;
 final class NodeSettings {
   private static final String TITLE =
       "# Written by barnabas cluster distribute. These lines count over those above.";
-  private static final String CONTROLLER = "CONTROLLER";
-  private static final String PROTOCOLS = "listener.security.protocol.map";
 
   private final Installation common;
   private final Listeners listeners;
@@ -45,8 +40,7 @@ final class NodeSettings {
     }
     if (seats.stream().map(Seat::node).anyMatch(Installation::isAlone)) {
       throw new ClientException(
-          "a node that was set up as a cluster by itself must become a controller first;"
-              + " see \"From one node to three\" in docs/operations/cluster.md");
+          "a node that was set up as a cluster by itself must become a controller first: run barnabas cluster init there");
     }
     if (zooKeeper.isEmpty() && seats.stream().noneMatch(Seat::isController)) {
       throw new ClientException(
@@ -108,22 +102,11 @@ final class NodeSettings {
       all.addAll(listeners.bound());
     }
     if (zooKeeper.isEmpty() && seat.isController()) {
-      all.add(controller());
+      all.add(new ClusterLayout(common.config()).controller());
     }
     return all.stream()
         .map(it -> new Listener(it.name(), it.protocol(), host, it.port()).toString())
         .collect(Collectors.joining(","));
-  }
-
-  private Listener controller() {
-    int lastPort = listeners.bound().stream().mapToInt(Listener::port).max().orElseThrow();
-    Listener made =
-        new Listener(
-            CONTROLLER,
-            listeners.protocolOf(common.config().interBrokerListener()),
-            "",
-            lastPort + 1);
-    return listeners.controllers().stream().findFirst().orElse(made);
   }
 
   private void addQuorum(Map<String, String> own, Seat seat) {
@@ -135,7 +118,8 @@ final class NodeSettings {
       }
       return;
     }
-    Listener controller = controller();
+    ClusterLayout layout = new ClusterLayout(common.config());
+    Listener controller = layout.controller();
     own.put("controller.listener.names", controller.name());
     own.put(
         "controller.quorum.bootstrap.servers",
@@ -144,31 +128,6 @@ final class NodeSettings {
             .map(it -> it.host().at(controller.port()))
             .collect(Collectors.joining(",")));
     own.put("controller.quorum.auto.join.enable", Boolean.toString(seat.isController()));
-    if (listeners.controllers().isEmpty()
-        && controller.protocol() != Listener.SecurityProtocol.PLAINTEXT) {
-      addProtection(own, controller);
-    }
-  }
-
-  /**
-   * The controllers' listener is protected as the one between brokers is: it must be no back door.
-   */
-  private void addProtection(Map<String, String> own, Listener controller) {
-    own.put(
-        PROTOCOLS,
-        Stream.concat(listeners.bound().stream(), Stream.of(controller))
-            .map(it -> it.name() + ":" + it.protocol())
-            .collect(Collectors.joining(",")));
-    String prefix =
-        "listener.name." + common.config().interBrokerListener().toLowerCase(Locale.ROOT) + ".";
-    new TreeMap<>(PropertiesText.parse(common.settings(), List.of()))
-        .forEach(
-            (name, value) -> {
-              if (name.startsWith(prefix)) {
-                own.put("listener.name.controller." + name.substring(prefix.length()), value);
-              } else if (name.equals("sasl.mechanism.inter.broker.protocol")) {
-                own.put("sasl.mechanism.controller.protocol", value);
-              }
-            });
+    own.putAll(layout.protection());
   }
 }

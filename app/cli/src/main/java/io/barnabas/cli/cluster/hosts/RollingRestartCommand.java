@@ -117,6 +117,7 @@ public final class RollingRestartCommand implements Callable<Integer> {
 
   private static Health restart(Installation node, Health before, HealthWatch watch)
       throws InterruptedException {
+    var _ = watch.await(health -> health.objectionTo(node.id(), watch.cluster(), true));
     warnOfPauses(node, before, watch);
     watch.fleet().stop(List.of(node));
     if (!isNeeded(node, before)) {
