@@ -20,6 +20,9 @@ class HouseRulesTest {
   private static final Set<String> FOREIGN =
       Set.of(
           "DumpLogSegments",
+          // Kafka's names in ACLs
+          "DescribeConfigs",
+          "TransactionalId",
           // Strimzi's resources
           "KafkaNodePool",
           "KafkaRebalance",
