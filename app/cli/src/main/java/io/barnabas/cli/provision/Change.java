@@ -1,6 +1,5 @@
 package io.barnabas.cli.provision;
 
-
 /**
  * One difference between a file and a cluster.
  *
