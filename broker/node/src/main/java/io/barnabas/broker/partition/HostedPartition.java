@@ -149,7 +149,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
                 ErrorCode.KAFKA_STORAGE_ERROR,
                 identity().directory()
                     + (space.isFlooding(bytes)
-                        ? " is almost full, and the rest is kept for other topics: lower this topic's retention, or make room"
+                        ? " is almost full, and the rest above log.disk.reserve.bytes is kept for other topics: lower this topic's retention, or make room"
                         : " has no room beyond log.disk.reserve.bytes: make room, or wait for retention")));
   }
 

@@ -63,6 +63,8 @@ public final class TokenJoin {
   }
 
   /**
+   * Sets this machine's node up, starts it, and waits until it has joined.
+   *
    * @param words this machine's name, unless that can be found, and settings of its own
    */
   public void run(
