@@ -32,6 +32,13 @@ final class PartitionSpace {
   private final ReplicaLifecycle life;
   private ShardAllowance room;
   private LastRoom.@Nullable Claim claim;
+
+  /** The size at the last check. */
+  private long knownBytes;
+
+  /** What a log had before a repair replaced it. Fetching that again is no growth. */
+  private long replacedBytes;
+
   private long appendedBytes;
   private long checkBytes = Long.MAX_VALUE;
   private long checkedMs;
@@ -57,10 +64,13 @@ final class PartitionSpace {
 
   void onOpened(WholeLog log) {
     checkedMs = nowMs() + (log.local().sizeBytes() > 0 ? FIRST_CHECK_MS : 0);
+    replacedBytes = Math.max(replacedBytes, knownBytes);
     fit(log);
   }
 
   private void fit(WholeLog log) {
+    knownBytes = log.local().sizeBytes();
+    replacedBytes = knownBytes < replacedBytes ? replacedBytes : 0;
     log.local().segments().fitTo(room.segmentBytes());
     long limit = log.localLimitBytes();
     checkBytes = limit < 0 ? Long.MAX_VALUE : Math.max(MIN_CHECK_BYTES, limit / CHECKS_PER_LIMIT);
@@ -123,7 +133,7 @@ final class PartitionSpace {
     if (log == null) {
       return room.leftBytes();
     }
-    long sizeBytes = log.local().sizeBytes();
+    long sizeBytes = Math.max(log.local().sizeBytes(), replacedBytes);
     LastRoom last = room.lastRoom();
     if (claim == null || !claim.isOf(last)) {
       claim = last.new Claim(log.local().topicPartition().topic(), sizeBytes);

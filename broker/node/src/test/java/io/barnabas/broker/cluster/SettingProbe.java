@@ -58,7 +58,7 @@ record SettingProbe(SimulatedBroker broker, Clock clock) {
       case "append time" -> produce(0, 10).logAppendTimeMs() > 0;
       case "start after 6 min" -> logStartAfter(0, 0, 360_000);
       case "start of old records" -> logStartAfter(-2 * HOUR_MS, -2 * HOUR_MS, 360_000);
-      case "start of old and new" -> logStartAfter(-200 * HOUR_MS, -100 * HOUR_MS, 360_000);
+      case "start of old and new" -> logStartAfter(-175 * HOUR_MS, -160 * HOUR_MS, 360_000);
       case "start of expired" -> logStartAfter(-200 * HOUR_MS, -200 * HOUR_MS, 360_000);
       case "advertised address" -> advertisedAddress();
       case "fetch session" -> broker.connect().<FetchResponse>ask(11, fetch()).sessionId() != 0;

@@ -142,7 +142,9 @@ class SharedDamageTest {
   void aRepairNeedsNoRoomForASecondCopy(String policy) throws IOException {
     ReplicatedTopic large =
         new ReplicatedTopic(
-            Map.of("min.insync.replicas", "2", "cleanup.policy", policy),
+            // In one segment, which is never compacted.
+            Map.of(
+                "min.insync.replicas", "2", "cleanup.policy", policy, "segment.bytes", "99000000"),
             Map.of("log.disk.reserve.bytes", "50000000"));
     large.paddingBytes = 500_000;
     large.produce(20);

@@ -146,7 +146,7 @@ class LongPollTest {
     assertThat(consumer.hasAnswer()).isFalse();
 
     topics.produce("orders", 1, Topics.batch(100));
-    broker.runForMs(100);
+    broker.runForMs(300); // the simulated network stalls for up to 200 ms
 
     assertThat(consumer.hasAnswer()).isTrue();
     assertThat(Fetching.partitions(answerTo(request)))

@@ -77,13 +77,16 @@ public final class ActiveTail {
    *
    * @param diskShareBytes the largest segment that suits the disk
    */
-  public boolean shouldRoll(
-      LogConfig.Segments limits, long sizeBytes, long diskShareBytes, long nowMs) {
+  public boolean shouldRoll(LogConfig config, long sizeBytes, long diskShareBytes, long nowMs) {
+    LogConfig.Segments limits = config.segments();
+    // A stamp from before the retention limit is a backfill's, and says nothing of the segment.
+    long limitMs = config.retention().ms();
+    long sinceMs = limitMs >= 0 && createdMs - begunMs > limitMs ? createdMs : begunMs;
     return sizeBytes > 0
         && ((limits.earlyBytes() >= 0
                 && sizeBytes
                     >= Math.max(MIN_EARLY_BYTES, Math.min(limits.earlyBytes(), diskShareBytes)))
-            || (limits.earlyMs() >= 0 && nowMs - begunMs > limits.earlyMs()));
+            || (limits.earlyMs() >= 0 && nowMs - sinceMs > limits.earlyMs()));
   }
 
   /** By the records' own time, as in Kafka, or by the clock if their time passes more slowly. */

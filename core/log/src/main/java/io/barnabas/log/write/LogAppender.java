@@ -197,7 +197,8 @@ public final class LogAppender {
       roll();
     } else if (state
             .tail()
-            .shouldRoll(limits, active.sizeBytes(), state.segments().diskShareBytes(), nowMs)
+            .shouldRoll(
+                state.config(), active.sizeBytes(), state.segments().diskShareBytes(), nowMs)
         && state.segments().hasHeapToSpare()) {
       roll();
     }
