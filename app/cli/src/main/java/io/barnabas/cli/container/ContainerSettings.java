@@ -98,11 +98,16 @@ final class ContainerSettings {
     }
     settings.keySet().removeIf(ClusterLayout.REPLACED.asMatchPredicate());
     settings.putAll(layout.at(host, isController, hosts));
-    if (!isSet("broker.id")
-        && config.storage().logDirs().stream()
-            .map(Path::of)
-            .noneMatch(LogDirectories::isFormatted)) {
+    if (config.storage().logDirs().stream().map(Path::of).anyMatch(LogDirectories::isFormatted)) {
+      return;
+    }
+    if (!isSet("broker.id")) {
       settings.putIfAbsent("node.id", Integer.toString(hosts.indexOf(host) + 1));
+    }
+    if (hosts.indexOf(host) == 0) {
+      warnings.add(
+          "This node has no data, so it waits for the others. For a new cluster, start it once without "
+              + CLUSTER);
     }
   }
 

@@ -125,10 +125,12 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
               + " on that broker.");
     }
     String left =
-        "%s%.1f of %.1f GB left in %s"
+        "%s%s of %.1f GB left in %s"
             .formatted(
                 where,
-                (double) directory.usableBytes() / GIB,
+                directory.usableBytes() < GIB
+                    ? (directory.usableBytes() >> 20) + " MB"
+                    : "%.1f".formatted((double) directory.usableBytes() / GIB),
                 (double) directory.totalBytes() / GIB,
                 directory.path());
     var room =

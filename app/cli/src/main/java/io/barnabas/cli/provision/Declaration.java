@@ -1,7 +1,6 @@
 package io.barnabas.cli.provision;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -12,6 +11,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.barnabas.client.ClientException;
+import io.barnabas.config.acl.Operation;
+import io.barnabas.config.acl.ResourceType;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,16 +24,22 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.representer.Representer;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /** The topics and users of a YAML or JSON file. */
 record Declaration(SequencedMap<String, Topic> topics, SequencedMap<String, User> users) {
+  private static final int MAX_CHARS = 64 << 20;
+  private static final int MAX_ALIASES = 100_000;
   private static final ObjectMapper YAML =
       YAMLMapper.builder()
-          .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-          .enable(
-              DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
-              DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
-          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+          .enable(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
           .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
           .enable(
               YAMLGenerator.Feature.MINIMIZE_QUOTES,
@@ -68,8 +76,8 @@ record Declaration(SequencedMap<String, Topic> topics, SequencedMap<String, User
       if (value.isArray()) {
         return value.valueStream().map(Topic::textOf).collect(Collectors.joining(","));
       }
-      return value.isNumber()
-          ? value.decimalValue().stripTrailingZeros().toPlainString()
+      return value.asText().matches("-?\\d+(\\.\\d+)?[eE][+-]?\\d{1,2}")
+          ? new BigDecimal(value.asText()).stripTrailingZeros().toPlainString()
           : value.asText();
     }
   }
@@ -100,7 +108,8 @@ record Declaration(SequencedMap<String, Topic> topics, SequencedMap<String, User
           || operations.stream().anyMatch(Objects::isNull)) {
         throw new IllegalArgumentException("an ACL needs a type and operations");
       }
-      if (name == null && !type.equalsIgnoreCase("Cluster")) {
+      operations.forEach(it -> DeclaredAcls.named(Operation.values(), it));
+      if (DeclaredAcls.named(ResourceType.values(), type) != ResourceType.CLUSTER && name == null) {
         throw new IllegalArgumentException("an ACL on a " + type + " needs a name");
       }
     }
@@ -112,28 +121,53 @@ record Declaration(SequencedMap<String, Topic> topics, SequencedMap<String, User
    * @param ignored hears of the other keys, which a file of the chart's values may have
    */
   static Declaration parse(String text, String source, Consumer<String> ignored) {
-    JsonNode root;
-    try {
-      root = YAML.readTree(text);
-    } catch (JsonProcessingException e) {
-      throw new ClientException(
-          "%s is not YAML or JSON, near line %d: %s"
-              .formatted(
-                  source,
-                  e.getLocation() == null ? 1 : e.getLocation().getLineNr(),
-                  e.getOriginalMessage().strip()),
-          e);
-    }
+    JsonNode root = treeOf(text, source);
     if (!root.has("topics") && !root.has("users")) {
       throw new ClientException(
           source + " has neither topics nor users; see docs/operations/provisioning.md");
     }
     root.propertyStream()
         .map(Map.Entry::getKey)
-        .filter(it -> !it.matches("topics|users"))
+        .filter(it -> !it.matches("topics|users|x-.*"))
         .forEach(ignored);
     return new Declaration(
         entries(root, "topics", Topic.class, source), entries(root, "users", User.class, source));
+  }
+
+  /** Resolves aliases, and keeps each scalar as it was typed: a topic may be named 1.10 or no. */
+  private static JsonNode treeOf(String text, String source) {
+    LoaderOptions options = new LoaderOptions();
+    options.setAllowDuplicateKeys(false);
+    options.setCodePointLimit(MAX_CHARS);
+    options.setMaxAliasesForCollections(MAX_ALIASES);
+    Resolver asText =
+        new Resolver() {
+          @Override
+          protected void addImplicitResolvers() {
+            addImplicitResolver(Tag.MERGE, MERGE, "<");
+            addImplicitResolver(Tag.NULL, NULL, "~nN\0");
+            addImplicitResolver(Tag.NULL, EMPTY, null);
+          }
+        };
+    DumperOptions unused = new DumperOptions();
+    try {
+      Object document =
+          new Yaml(new SafeConstructor(options), new Representer(unused), unused, options, asText)
+              .load(text);
+      // Writing has a limit on depth, which ends an alias that contains itself.
+      ObjectMapper json = new ObjectMapper();
+      return json.readTree(json.writeValueAsString(document));
+    } catch (YAMLException | JsonProcessingException e) {
+      throw new ClientException(
+          "%s is not YAML or JSON: %s"
+              .formatted(
+                  source,
+                  e instanceof JsonProcessingException nested
+                      ? nested.getOriginalMessage()
+                      : e.getMessage())
+              .strip(),
+          e);
+    }
   }
 
   /** The chart renders its maps as lists, whose entries have a name. */

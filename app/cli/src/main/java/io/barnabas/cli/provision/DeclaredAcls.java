@@ -164,13 +164,13 @@ final class DeclaredAcls {
     return rule;
   }
 
-  private static <E extends Enum<E>> E named(E[] all, String name) {
+  static <E extends Enum<E>> E named(E[] all, String name) {
     return Stream.of(all)
         .filter(it -> nameOf(it).equalsIgnoreCase(name.replace("_", "")))
         .findFirst()
         .orElseThrow(
             () ->
-                new ClientException(
+                new IllegalArgumentException(
                     "\"%s\" is not one of %s"
                         .formatted(name, Stream.of(all).map(DeclaredAcls::nameOf).toList())));
   }

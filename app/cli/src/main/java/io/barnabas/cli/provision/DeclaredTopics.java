@@ -2,6 +2,7 @@ package io.barnabas.cli.provision;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.barnabas.cli.reassign.Disks;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
@@ -29,8 +30,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param defaultPartitions for a new topic that does not say; -1 for the brokers' default
  * @param defaultReplicas likewise
+ * @param isDryRun whether the cluster is asked if it would accept each change
  */
-record DeclaredTopics(Cluster cluster, int defaultPartitions, short defaultReplicas) {
+record DeclaredTopics(
+    Cluster cluster, int defaultPartitions, short defaultReplicas, boolean isDryRun) {
   private static final int TOPICS_PER_REQUEST = 200;
 
   List<Change> changesOf(String name, Declaration.Topic topic) {
@@ -38,9 +41,13 @@ record DeclaredTopics(Cluster cluster, int defaultPartitions, short defaultRepli
     if (found != null && found.error() == ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
       throw ServerErrorException.of(found.error().code(), null);
     }
-    if (found == null || found.partitions().isEmpty()) {
-      return List.of(creation(name, topic));
-    }
+    return found == null || found.partitions().isEmpty()
+        ? List.of(creation(name, topic))
+        : updates(found, topic);
+  }
+
+  private List<Change> updates(TopicView found, Declaration.Topic topic) {
+    String name = found.name();
     List<Change> changes = new ArrayList<>();
     int present = found.partitions().size();
     int partitions = Objects.requireNonNullElse(topic.partitions(), present);
@@ -82,6 +89,9 @@ record DeclaredTopics(Cluster cluster, int defaultPartitions, short defaultRepli
             Objects.requireNonNullElse(topic.replicationFactor(), defaultReplicas),
             List.of(),
             topic.settings());
+    if (isDryRun) {
+      new TopicAdmin(cluster).create(created, true);
+    }
     return new Change(
         "+ create it" + (topic.settings().isEmpty() ? "" : " with " + topic.settings()),
         () -> new TopicAdmin(cluster).create(created));
@@ -110,6 +120,9 @@ record DeclaredTopics(Cluster cluster, int defaultPartitions, short defaultRepli
                         value));
           }
         });
+    if (isDryRun && !changes.isEmpty()) {
+      admin.alter(ConfigResource.topic(name), changes, true);
+    }
     return changes.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -131,6 +144,7 @@ record DeclaredTopics(Cluster cluster, int defaultPartitions, short defaultRepli
 
   /** Without the topics that a cluster creates for itself. */
   SequencedMap<String, Declaration.Topic> export() {
+    Disks.requireAllVisible(cluster, cluster.describeAllTopics().nodes().keySet());
     List<TopicView> topics =
         cluster.describeAllTopics().allTopics().stream()
             .filter(

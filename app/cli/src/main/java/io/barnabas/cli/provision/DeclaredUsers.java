@@ -79,7 +79,7 @@ final class DeclaredUsers {
     }
     List<Change> changes =
         new ArrayList<>(
-            acls.changesOf(principalOf(name), Objects.requireNonNullElse(user.acls(), List.of())));
+            user.acls() == null ? List.of() : acls.changesOf(principalOf(name), user.acls()));
     passwordOf(user).ifPresent(it -> changes.add(passwordChange(name, it)));
     return changes;
   }

@@ -101,7 +101,7 @@ public final class ProvisionCommand implements Callable<Integer> {
     }
     Optional<Declaration> declared = Optional.ofNullable(file).map(this::read);
     try (Cluster cluster = connection.clusterWithOwnLogin()) {
-      var topics = new DeclaredTopics(cluster, defaultPartitions, defaultReplicas);
+      var topics = new DeclaredTopics(cluster, defaultPartitions, defaultReplicas, !executes);
       if (declared.isEmpty()) {
         export(topics, new DeclaredUsers(cluster, secrets));
         return 0;

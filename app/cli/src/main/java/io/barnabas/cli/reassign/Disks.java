@@ -9,10 +9,13 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.LogDir;
 import io.barnabas.client.admin.LogDirAdmin;
 import io.barnabas.log.directory.DiskSpace;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -37,6 +40,22 @@ public record Disks(Map<TopicPartition, Long> sizeBytes, Map<Integer, Long> room
           }
           return disks;
         });
+  }
+
+  /** Refuses a user from whom the metadata hides topics that these brokers hold. */
+  public static void requireAllVisible(Cluster cluster, Collection<Integer> brokers) {
+    Set<String> hidden = new HashSet<>();
+    Set<String> before = cluster.describeAllTopics().topics().keySet();
+    for (int broker : brokers) {
+      new LogDirAdmin(cluster)
+          .describe(broker)
+          .forEach(all -> all.replicas().forEach(it -> hidden.add(it.partition().topic())));
+    }
+    hidden.removeAll(before);
+    if (!hidden.isEmpty() && !cluster.describeAllTopics().topics().keySet().containsAll(hidden)) {
+      throw new ClientException(
+          "some topics are hidden from this user, who needs DESCRIBE and DESCRIBE_CONFIGS on all");
+    }
   }
 
   private void add(int broker, LogDir directory) {

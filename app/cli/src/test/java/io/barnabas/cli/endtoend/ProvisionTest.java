@@ -121,6 +121,33 @@ class ProvisionTest {
     }
   }
 
+  @Test
+  void aliasesAreResolvedAndNamesStayAsTyped() throws IOException {
+    String yaml =
+        """
+        x-name: &pay payments.v2
+        topics:
+          1.10: &usual {partitions: 2, config: {retention.ms: 5000}}
+          no: {<<: *usual, partitions: 3}
+        users:
+          shop:
+            acls:
+              - {type: Topic, name: *pay, deny: true, operations: All}
+              - {type: Topic, name: 0123, operations: Read}
+        """;
+    try (TestBroker broker = TestBroker.start(folder.resolve("data"), SECURED)) {
+      assertThat(run(broker, yaml, "--execute").out())
+          .contains(
+              "topics.1.10 + create",
+              "topics.no + create it with {retention.ms=5000}",
+              "deny All on Topic payments.v2",
+              "Read on Topic 0123");
+      assertThat(run(broker, "users: {shop: }").out()).contains("no difference");
+      assertThat(run(broker, "topics: {no: {config: {retention.ms: 7d}}, a b: }").err())
+          .contains("topics.no failed", "topics.a b failed");
+    }
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -130,11 +157,13 @@ class ProvisionTest {
           topics: {a: {partition: 3}}                       | topics.a: partition is not one of
           topics: {a: {partitions: many}}                   | topics.a: partitions has the wrong type
           topics: {a: {partitions: 0}}                      | 1 or more
-          topics: {a: {}, a: {}}                            | Duplicate field 'a'
+          topics: {a: {}, a: {}}                            | duplicate key a
           topics: {a: {config: {retention.ms: }}}           | each config needs a value
-          topics: {a: [}                                    | near line 1
+          topics: {a: [}                                    | line 1
           users: {u: {password: x}}                         | users.u: password is not one of
           users: {u: {acls: [{type: Topic, operations: [Read]}]}} | needs a name
+          users: {u: {acls: {type: Cluster, operations: Raed}}} | is not one of [
+          topics: &all {a: *all}                            | not YAML
           """)
   void aMistakeIsNamedBeforeTheClusterIsAsked(String yaml, String reason) throws IOException {
     Path file = Files.writeString(folder.resolve("bad.yaml"), yaml);

@@ -21,7 +21,7 @@ class RemoteReadAheadTest {
 
   @BeforeEach
   void offload() {
-    tiered.set("segment.index.bytes=12000");
+    tiered.set("segment.index.bytes=12000", "segment.bytes=99000000");
     topic.paddingBytes = 530_000;
     tiered.fill(RECORDS).set("local.retention.ms=1");
     topic.pass(5);

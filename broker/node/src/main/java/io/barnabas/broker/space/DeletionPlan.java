@@ -20,13 +20,11 @@ final class DeletionPlan {
     /** The bucket has it. */
     NONE,
     READ,
-    UNREAD,
-    /** The active segment has the newest records. */
-    NEWEST
+    UNREAD
   }
 
   /** A committed segment. */
-  record Piece(long endOffset, long bytes, boolean isActive) {}
+  record Piece(long endOffset, long bytes) {}
 
   /**
    * A log that may be shortened.
@@ -61,8 +59,7 @@ final class DeletionPlan {
       return switch (loss) {
         case NONE -> next.endOffset() <= log.offloadableOffset();
         case READ -> !log.isTiered() && next.endOffset() <= readOffset;
-        case UNREAD -> !log.isTiered() && !next.isActive();
-        case NEWEST -> !log.isTiered();
+        case UNREAD -> !log.isTiered();
       };
     }
   }
@@ -78,19 +75,26 @@ final class DeletionPlan {
 
   /**
    * @param readOffsets below which every group has read a partition
+   * @param keptBytes what the logs without a bucket keep together, however much the others hold
    */
   static Map<TopicPartition, Cut> of(
-      List<Log> logs, ToLongFunction<TopicPartition> readOffsets, long excessBytes) {
+      List<Log> logs,
+      ToLongFunction<TopicPartition> readOffsets,
+      long excessBytes,
+      long keptBytes) {
+    long spareBytes = -keptBytes;
     Map<String, Topic> topics = new LinkedHashMap<>();
     for (Log log : logs) {
       Rest rest = new Rest(log, readOffsets.applyAsLong(log.partition()));
       Topic topic = topics.computeIfAbsent(log.partition().topic(), _ -> new Topic());
       topic.logs.add(rest);
       topic.bytes += rest.bytes;
+      spareBytes += log.isTiered() ? 0 : rest.bytes;
     }
     Map<TopicPartition, Cut> cuts = new LinkedHashMap<>();
     long leftBytes = excessBytes;
     for (Loss loss : Loss.values()) {
+      leftBytes = loss == Loss.NONE ? leftBytes : Math.min(leftBytes, spareBytes);
       Queue<Topic> largest = new PriorityQueue<>(Comparator.comparingLong(it -> -it.bytes));
       for (Topic topic : topics.values()) {
         topic.offering.clear();

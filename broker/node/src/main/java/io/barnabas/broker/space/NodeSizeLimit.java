@@ -21,6 +21,8 @@ import io.barnabas.log.TopicPartition;
 import io.barnabas.log.partition.LocalTier;
 import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.log.segment.Segment;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.WholeLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +42,9 @@ public final class NodeSizeLimit implements NodeFeature {
   /** Each round frees this fraction of the limit beyond the excess, so that rounds are rare. */
   private static final int MARGIN_DIVISOR = 50;
 
+  /** Spared topics may pass the limit by themselves. The others still keep this fraction of it. */
+  private static final int KEPT_DIVISOR = 10;
+
   /** The disk fills meanwhile, so older offsets have to do. They only call read records unread. */
   private static final long OFFSETS_WAIT_MS = 1_000;
 
@@ -54,7 +59,6 @@ public final class NodeSizeLimit implements NodeFeature {
   private @Nullable OtherBrokers brokers;
   private Map<TopicPartition, Long> readOffsets = Map.of();
   private long nextFetchNs = Long.MIN_VALUE;
-  private boolean isStuck;
 
   private record Usage(long bytes, int logs) {}
 
@@ -145,17 +149,23 @@ public final class NodeSizeLimit implements NodeFeature {
                   DeletionPlan.of(
                       byShard.stream().flatMap(List::stream).toList(),
                       it -> readOffsets.getOrDefault(it, -1L),
-                      bytes - limitBytes + limitBytes / MARGIN_DIVISOR);
-              if (cuts.isEmpty() && !isStuck) {
-                LOG.warn(
-                    "The logs hold {} bytes, more than log.retention.node.bytes={}. The rest is compacted, internal or not yet in the bucket, and stays",
-                    bytes,
-                    limitBytes);
-              }
-              isStuck = cuts.isEmpty();
-              return node.partitions().askAll(node.home(), it -> apply(it, cuts));
+                      bytes - limitBytes + limitBytes / MARGIN_DIVISOR,
+                      limitBytes / KEPT_DIVISOR);
+              return node.partitions()
+                  .askAll(node.home(), it -> apply(it, cuts))
+                  .thenApply(_ -> bytes - cuts.values().stream().mapToLong(Cut::bytes).sum());
             })
-        .thenAccept(_ -> {});
+        .thenAccept(this::requireWithinLimit);
+  }
+
+  /** A task that keeps failing has a line in the log and in doctor, and an alert. */
+  private void requireWithinLimit(long bytes) {
+    if (bytes > limitBytes) {
+      throw new RefusedException(
+          ErrorCode.KAFKA_STORAGE_ERROR,
+          "the logs hold %d bytes, more than log.retention.node.bytes=%d, and most of that is compacted, internal or not yet in the bucket. Raise the limit, or shrink those topics"
+              .formatted(bytes, limitBytes));
+    }
   }
 
   private static List<DeletionPlan.Log> candidates(ShardPartitions shard) {
@@ -180,7 +190,7 @@ public final class NodeSizeLimit implements NodeFeature {
       Segment next = log.segments().after(segment);
       long endOffset = next == null ? log.logEndOffset() : next.baseOffset();
       if (endOffset <= log.highWatermark() && segment.sizeBytes() > 0) {
-        pieces.add(new Piece(endOffset, segment.sizeBytes(), next == null));
+        pieces.add(new Piece(endOffset, segment.sizeBytes()));
       }
     }
     return pieces;

@@ -17,9 +17,7 @@ class DeletionPlanTest {
   private static Log log(String topic, int segments, long offloadable) {
     return new Log(
         new TopicPartition(topic, 0),
-        IntStream.rangeClosed(1, segments)
-            .mapToObj(end -> new Piece(end, 1, end == segments))
-            .toList(),
+        IntStream.rangeClosed(1, segments).mapToObj(end -> new Piece(end, 1)).toList(),
         offloadable,
         offloadable > 0);
   }
@@ -29,15 +27,16 @@ class DeletionPlanTest {
     "1, tiered:1",
     "3, tiered:2 read:1",
     "7, tiered:2 read:3 large:2",
-    "14, tiered:2 read:3 large:8 small:1",
-    "99, tiered:2 read:4 large:10 small:3"
+    "11, tiered:2 read:3 large:6",
+    "99, tiered:2 read:3 large:9 small:3"
   })
   void whatLosesLeastGoesFirstAndThenTheLargestTopic(long excessBytes, String expected) {
     List<Log> logs =
         List.of(log("small", 3, 0), log("large", 10, 0), log("read", 4, 0), log("tiered", 20, 2));
 
     var cuts =
-        DeletionPlan.of(logs, it -> Map.of("read", 3L).getOrDefault(it.topic(), -1L), excessBytes);
+        DeletionPlan.of(
+            logs, it -> Map.of("read", 3L).getOrDefault(it.topic(), -1L), excessBytes, 2);
 
     assertThat(
             cuts.entrySet().stream()

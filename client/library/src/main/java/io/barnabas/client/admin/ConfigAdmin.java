@@ -132,8 +132,14 @@ public final class ConfigAdmin {
 
   /** Changes some of a resource's configurations, all or none. */
   public void alter(ConfigResource resource, List<ConfigChange> changes) {
+    alter(resource, changes, false);
+  }
+
+  /** Changes configs, or only fails as that would. */
+  public void alter(ConfigResource resource, List<ConfigChange> changes, boolean validateOnly) {
     IncrementalAlterConfigsRequest request =
         new IncrementalAlterConfigsRequest()
+            .validateOnly(validateOnly)
             .resources(
                 List.of(
                     new IncrementalAlterConfigsRequest.AlterConfigsResource()

@@ -29,8 +29,14 @@ public final class TopicAdmin {
   }
 
   public void create(NewTopic topic) {
+    create(topic, false);
+  }
+
+  /** Creates a topic, or only fails as its creation would. */
+  public void create(NewTopic topic, boolean validateOnly) {
     CreateTopicsRequest request =
         new CreateTopicsRequest()
+            .validateOnly(validateOnly)
             .topics(List.of(toCreate(topic)))
             .timeoutMs(cluster.config().requestTimeoutMs());
     CreateTopicsResponse response = cluster.askController(request, CreateTopicsResponse.class);

@@ -142,6 +142,8 @@ class OneBoxYearTest {
         .containsOnlyOnce("Leader")
         .doesNotContain("Observer")
         .hasLineCount(4);
+    // The same line on the wrong machine changes nothing.
+    assertThat(succeeded(3, manual(CLUSTER, "cluster init"))).doesNotContain("Restart");
     for (int machine = 1; machine <= 3; machine++) {
       succeeded(
           machine,
@@ -170,6 +172,17 @@ class OneBoxYearTest {
         sed 's/username=.*/username=shop/; s/password=.*/password=second secret/' config/security/kcat.conf > shop.conf
         """
             .formatted(manual("operations/provisioning.md", "--execute") + AS_ADMIN));
+    // A user who sees only some topics can't know.
+    succeeded(
+        1,
+        """
+        set -e
+        bin/kafka-acls.sh --bootstrap-server kafka1:9092 --add --allow-principal User:shop --operation Describe --cluster %s
+        sed 's/username=.*/username="shop" password="second secret";/' config/security/client.properties > shop.properties
+        """
+            .formatted(AS_ADMIN));
+    assertThat(typed(1, mayStop(2).replace(AS_ADMIN, " --command-config shop.properties")).errors())
+        .contains("hidden from this user");
   }
 
   private void replaceDisk(int machine) {

@@ -273,4 +273,17 @@ class SmallDiskTest {
     process.awaitOutput(Pattern.compile("of read-0 .*which every group has read"));
     process.awaitOutput(Pattern.compile("of unread-0 .*may be unread"));
   }
+
+  @Test
+  void sparedTopicsAboveTheNodeLimitCostNoNewRecords() throws Exception {
+    start(Map.of("log.retention.node.bytes", "" + 30 * MB));
+    create("table", 1, Map.of("cleanup.policy", "compact"));
+    create("pay", 1, Map.of());
+    write("table", 35);
+    write("pay", 1);
+
+    process.awaitOutput(Pattern.compile("node size limit.*Raise the limit"));
+
+    assertThat(offset("pay", OffsetSpec.earliest())).isZero();
+  }
 }

@@ -73,7 +73,8 @@ final class AlertText {
       case REPLICA_CORRUPT ->
           "Corrupt or lost data was found on this broker; %2$,d replicas await repair. Its log names the files.";
       case REPLICA_UNWRITABLE ->
-          "%2$,d replicas of this broker can't be written: their disk is full, hangs or has failed, or denies access.";
+          "%2$,d replicas of this broker can't be written: their disk is full, hangs or has failed, or denies access."
+              + finding.ofDisk("", " Writes are refused for the topics that fill it: %4$s.");
       case UNCLEAN_ELECTION ->
           "Unclean leader elections: %2$,d. Acknowledged records may be lost; the controller's log names the partitions.";
       case LOG_LINES_DROPPED ->

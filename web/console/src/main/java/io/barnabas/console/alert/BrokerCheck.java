@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds what is wrong with this broker's own replicas and disks. */
 final class BrokerCheck {
@@ -39,7 +40,12 @@ final class BrokerCheck {
       found.add(Finding.of(Kind.REPLICA_CORRUPT, "", replicas.corrupt()));
     }
     if (replicas.unwritable() > 0) {
-      found.add(Finding.of(Kind.REPLICA_UNWRITABLE, "", replicas.unwritable()));
+      String floods =
+          outlooks.stream()
+              .filter(it -> !it.refused().isEmpty())
+              .map(DiskOutlook::culprits)
+              .collect(Collectors.joining(", "));
+      found.add(new Finding(Kind.REPLICA_UNWRITABLE, "", replicas.unwritable(), 0, floods));
     }
     logDirs.forEach(directory -> checkDisk(directory, outlooks, found));
     return found;

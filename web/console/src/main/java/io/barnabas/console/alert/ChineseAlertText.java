@@ -24,7 +24,8 @@ final class ChineseAlertText {
       case BROKER_GONE -> "Broker %1$s 已宕机。";
       case DIRECTORY_FAILED -> "日志目录 %1$s 已离线。";
       case REPLICA_CORRUPT -> "此 Broker 上发现数据损坏或丢失，%2$,d 个副本等待修复，文件名见日志。";
-      case REPLICA_UNWRITABLE -> "此 Broker 有 %2$,d 个副本无法写入：磁盘已满、无响应或故障。";
+      case REPLICA_UNWRITABLE ->
+          "此 Broker 有 %2$,d 个副本无法写入：磁盘已满、无响应或故障。" + finding.ofDisk("", "以下主题正在写满磁盘，其写入已被拒绝：%4$s。");
       case UNCLEAN_ELECTION -> "发生 %2$,d 次 Unclean Leader 选举，已确认的记录可能丢失，分区名见 Controller 的日志。";
       case LOG_LINES_DROPPED -> "此节点丢弃了 %2$,d 行日志或审计日志：磁盘已满、故障或过慢。";
       case CONTROLLER_DOWN -> "Controller %1$s 已宕机：未从活跃的 Controller 拉取元数据。";

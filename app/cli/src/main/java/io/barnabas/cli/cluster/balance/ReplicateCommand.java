@@ -3,6 +3,7 @@ package io.barnabas.cli.cluster.balance;
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.reassign.Disks;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.metadata.ClusterView;
@@ -98,6 +99,9 @@ public final class ReplicateCommand implements Callable<Integer> {
   private List<Move> plan(Cluster cluster) throws InterruptedException {
     Layout layout = new ClusterLoads(cluster).layout(Set.of(), Duration.ZERO);
     ClusterView view = cluster.describeAllTopics();
+    if (topics.isEmpty()) {
+      Disks.requireAllVisible(cluster, view.nodes().keySet());
+    }
     for (String topic : topics) {
       if (!view.topics().containsKey(topic)) {
         throw new ClientException("there is no topic " + topic);

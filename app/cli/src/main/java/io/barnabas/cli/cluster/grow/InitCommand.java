@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -93,11 +94,16 @@ public final class InitCommand implements Callable<Integer> {
 
   /** Returns whether the settings have changed. */
   private boolean prepare(NodeFiles files) throws IOException, GeneralSecurityException {
-    String host = hosts.getFirst();
-    LocalNode.requireOwn(host);
     ClusterLayout layout = new ClusterLayout(files.config());
+    String host = ownHost(layout);
     Map<String, String> added =
         new LinkedHashMap<>(layout.at(host, files.config().cluster().isController(), hosts));
+    if (hosts.size() > 1 && !files.config().cluster().hasFixedVoters()) {
+      // A corrected list must not keep the mistake.
+      added.put(
+          ClusterLayout.BOOTSTRAP,
+          hosts.stream().distinct().map(layout::controllerAt).collect(Collectors.joining(",")));
+    }
     if (files.values().entrySet().containsAll(added.entrySet())) {
       return false;
     }
@@ -121,6 +127,24 @@ public final class InitCommand implements Callable<Integer> {
         files.isSecured(),
         ClusterLayout.REPLACED.asMatchPredicate());
     return true;
+  }
+
+  /** The same line may be typed on another machine, which must not take the first one's name. */
+  private String ownHost(ClusterLayout layout) {
+    String present = layout.interBroker().host();
+    if (hosts.contains(present)) {
+      return present;
+    }
+    String first = hosts.getFirst();
+    LocalNode.requireOwn(first);
+    if (!LocalNode.isOwn(first)
+        && ((LocalNode.isOwn(present) && layout.controllers().size() > 1)
+            || hosts.stream().anyMatch(LocalNode::isOwn))) {
+      throw new ClientException(
+          "nothing was changed, because %s is another machine. Run this on the node that has the data, and name that first"
+              .formatted(first));
+    }
+    return first;
   }
 
   /** Moves the voters from the settings into the log, for which the node must run (KIP-853). */

@@ -5,6 +5,8 @@ import io.barnabas.cli.UsageException;
 import io.barnabas.cli.secure.NodeFiles;
 import io.barnabas.cli.storage.LogDirectories;
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.FileLockedException;
+import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.text.ShellWord;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -28,9 +30,13 @@ final class LocalNode {
   private final Path file;
   private final PrintStream out;
 
+  /** With a settings file of its own, it may share the installation and its id with another. */
+  private final boolean isOnlyNode;
+
   LocalNode(@Nullable Path config, Console console) {
     file = config == null ? home.resolve("config/server.properties") : config.toAbsolutePath();
     out = console.out();
+    isOnlyNode = config == null;
   }
 
   /** Reads them anew. */
@@ -137,8 +143,17 @@ final class LocalNode {
     List<Path> used = directories();
     if (isService(file)) {
       run("systemctl", "stop", "barnabas");
-    } else if (!used.isEmpty()) {
-      run("sh", "-c", "while bin/kafka-server-stop.sh; do sleep 0.2; done");
+    } else if (isOnlyNode && !used.isEmpty()) {
+      run("sh", "-c", "while bin/kafka-server-stop.sh \"$0\"; do sleep 0.2; done", byId());
+    }
+    for (Path directory : used) {
+      try {
+        new NioVolume().lock(directory.resolve(".lock")).close();
+      } catch (FileLockedException e) {
+        throw new ClientException(
+            "nothing was changed, because a node runs on %s. Stop it first".formatted(directory),
+            e);
+      }
     }
     for (Path directory : used) {
       Path real = directory.toRealPath();
@@ -172,9 +187,14 @@ final class LocalNode {
       run(
           "sh",
           "-c",
-          "SIGNAL=0 bin/kafka-server-stop.sh || bin/kafka-server-start.sh -daemon \"$0\"",
-          file.toString());
+          "SIGNAL=0 bin/kafka-server-stop.sh \"$1\" > /dev/null || bin/kafka-server-start.sh -daemon \"$0\"",
+          file.toString(),
+          byId());
     }
+  }
+
+  private String byId() throws IOException {
+    return "--node-id=" + files().config().nodeId();
   }
 
   String log() throws IOException {
@@ -194,7 +214,7 @@ final class LocalNode {
         throw new ClientException(
             "%s has failed: %s"
                 .formatted(
-                    String.join(" ", command),
+                    command[0].equals("sh") ? "the script" : String.join(" ", command),
                     new String(Files.readAllBytes(output), StandardCharsets.UTF_8).strip()));
       }
     } finally {

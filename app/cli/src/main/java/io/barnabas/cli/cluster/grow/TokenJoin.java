@@ -135,6 +135,11 @@ public final class TokenJoin {
     }
     Optional<Integer> present = node.idIn(known.clusterId());
     if (present.isPresent()) {
+      if (!node.files().values().entrySet().containsAll(own.entrySet())) {
+        throw new ClientException(
+            "this node has joined already. Put the settings into %s, and restart it"
+                .formatted(node.files().file()));
+      }
       return;
     }
     node.requireNoTopics();
@@ -144,7 +149,7 @@ public final class TokenJoin {
     boolean isController =
         voters.all().contains(id)
             || layout.controllers().contains(layout.controllerAt(host))
-            || Math.max(voters.all().size(), layout.controllers().size()) < VOTERS;
+            || voters.all().size() < VOTERS;
     List<String> controllers = new ArrayList<>();
     known.brokers().stream()
         .filter(it -> voters.all().contains(it.brokerId()))

@@ -62,7 +62,11 @@ record Health(List<Installation> nodes, ClusterView view, Voters voters) {
     }
     Map<String, Integer> minIsr =
         new ConfigAdmin(cluster).minIsrByTopic(List.copyOf(view.topics().keySet()));
-    return redundancy(0).objectionTo(node, topic -> minIsr.getOrDefault(topic, 1), allowsOutage);
+    return view.topics().keySet().stream()
+        .filter(it -> !minIsr.containsKey(it))
+        .findFirst()
+        .map("the configs of %s can't be read; that needs DESCRIBE_CONFIGS"::formatted)
+        .or(() -> redundancy(0).objectionTo(node, it -> minIsr.getOrDefault(it, 1), allowsOutage));
   }
 
   /** Says which node has yet to take its place. */

@@ -2,6 +2,7 @@ package io.barnabas.cli.cluster.hosts;
 
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
+import io.barnabas.cli.reassign.Disks;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.console.cluster.Racks;
@@ -70,7 +71,7 @@ public final class MayStopCommand implements Callable<Integer> {
           .out()
           .println(
               objection
-                  .map(it -> "Do not stop node %d: %s.".formatted(node, it))
+                  .map(it -> "Do not stop node %d: %s".formatted(node, it))
                   .orElse("Node " + node + " may stop."));
       return objection.isPresent() ? 1 : 0;
     }
@@ -83,6 +84,9 @@ public final class MayStopCommand implements Callable<Integer> {
       new Racks(cluster).brokers().forEach(it -> known.add(it.broker()));
       if (!known.contains(node)) {
         throw new ClientException("there is no node %d; the cluster has %s".formatted(node, known));
+      }
+      if (health.view().nodes().containsKey(node)) {
+        Disks.requireAllVisible(cluster, List.of(node));
       }
       return health.objectionTo(node, cluster, allowsOutage);
     } catch (ClientException e) {
