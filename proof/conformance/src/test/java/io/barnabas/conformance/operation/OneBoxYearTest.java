@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.conformance.archive.Layout;
+import io.barnabas.conformance.archive.PageCommands;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.group.Eventually;
@@ -78,8 +79,8 @@ class OneBoxYearTest {
   }
 
   private void declare() throws IOException {
-    String page = Files.readString(Path.of("../../docs/operations/provisioning.md"));
-    Files.writeString(home(1).resolve("cluster.yaml"), page.split("```(yaml)?\n")[1]);
+    String page = PageCommands.text("docs/operations/provisioning.md");
+    Files.writeString(home(1).resolve("cluster.yaml"), PageCommands.block(page, "topics:"));
     succeeded(1, "mkdir secrets; echo 'first secret' > secrets/shop-login");
     // Without an authorizer, the cluster takes all but the ACLs.
     assertThat(typed(1, manual("operations/provisioning.md", "--execute")).errors())
@@ -255,7 +256,7 @@ class OneBoxYearTest {
   /** The first command of a page that has these words. */
   private static String manual(String page, String words) {
     try {
-      return Files.readString(Path.of("../../docs", page))
+      return PageCommands.text("docs/" + page)
           .lines()
           .filter(it -> it.startsWith("bin/") && (it + "\n").contains(words))
           .findFirst()
