@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node with default settings on a disk of 400 MB, written by Kafka's producer. */
+@Tag("long")
 @Timeout(240)
 class SmallDiskTest {
   private static final int MB = 1 << 20;
@@ -215,7 +216,6 @@ class SmallDiskTest {
   }
 
   @Test
-  @Tag("long")
   void theEndIsAnnouncedWithItsCause() throws Exception {
     start(Map.of());
     create("chatty", 1, Map.of());
@@ -282,7 +282,7 @@ class SmallDiskTest {
     write("table", 35);
     write("pay", 1);
 
-    process.awaitOutput(Pattern.compile("node size limit.*Raise the limit"));
+    process.awaitWarning(Pattern.compile("node size limit.*Raise the limit"));
 
     assertThat(offset("pay", OffsetSpec.earliest())).isZero();
   }
