@@ -18,7 +18,7 @@ ALLOW_REMOVING: {{ join " " .Values.allowRemoving | quote }}
 {{- end }}
 {{- $users := list }}
 {{- range $user, $it := .Values.users }}
-{{- $users = append $users (set (merge (dict "name" $user "passwordVariable" (printf "PASSWORD_%d" (len $users))) $it) "acls" (default list (get (default dict $it) "acls"))) }}
+{{- $users = append $users (merge (dict "name" $user "passwordVariable" (printf "PASSWORD_%d" (len $users))) $it) }}
 {{- end }}
 {{- dict "topics" $topics "users" $users | toJson }}
 {{- end }}

@@ -69,7 +69,10 @@ final class DeclaredUsers {
     return name.startsWith(GROUP) ? name : USER + name;
   }
 
-  List<Change> changesOf(String name, Declaration.User user) {
+  /**
+   * @param isOfChart whether the lack of the key acls means none, as in the chart's values
+   */
+  List<Change> changesOf(String name, Declaration.User user, boolean isOfChart) {
     if (name.equals(SecurityFiles.NODE_USER) || name.startsWith(USER)) {
       throw new ClientException(
           name.startsWith(USER) ? "leave out " + USER : "that is the nodes' own user");
@@ -79,7 +82,10 @@ final class DeclaredUsers {
     }
     List<Change> changes =
         new ArrayList<>(
-            user.acls() == null ? List.of() : acls.changesOf(principalOf(name), user.acls()));
+            user.acls() == null && !isOfChart
+                ? List.of()
+                : acls.changesOf(
+                    principalOf(name), Objects.requireNonNullElse(user.acls(), List.of())));
     passwordOf(user).ifPresent(it -> changes.add(passwordChange(name, it)));
     return changes;
   }

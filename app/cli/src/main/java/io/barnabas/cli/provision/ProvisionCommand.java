@@ -149,7 +149,8 @@ public final class ProvisionCommand implements Callable<Integer> {
             handle(
                 "users." + name,
                 () -> {
-                  List<Change> changes = new ArrayList<>(users.changesOf(name, user));
+                  List<Change> changes =
+                      new ArrayList<>(users.changesOf(name, user, earlier != null));
                   // A user is marked for as long as any part of it may exist.
                   changes.addAll(
                       user.deleted() ? changes.size() : 0,

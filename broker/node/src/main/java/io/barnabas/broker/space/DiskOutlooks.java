@@ -76,14 +76,18 @@ public final class DiskOutlooks implements NodeFeature, FeatureMetrics {
   @Override
   public MetricSource read() {
     return out ->
-        results.forEach(
-            (path, it) ->
-                out.gauge(
-                    MetricTypes.LOG_DIRECTORY,
-                    "SecondsUntilFull",
-                    it.secondsLeft(),
-                    "logDirectory",
-                    path.toString()));
+        node.logDirWatch().states().stream()
+            .map(DirectoryState::path)
+            .forEach(
+                path ->
+                    out.gauge(
+                        MetricTypes.LOG_DIRECTORY,
+                        "SecondsUntilFull",
+                        Optional.ofNullable(results.get(path))
+                            .map(it -> (double) it.secondsLeft())
+                            .orElse(Double.NaN),
+                        "logDirectory",
+                        path.toString()));
   }
 
   @Override

@@ -12,6 +12,8 @@ import io.barnabas.conformance.broker.Tools;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.conformance.plugin.Acme;
 import io.barnabas.conformance.plugin.AcmeNode;
+import io.barnabas.network.tls.issue.Authority;
+import io.barnabas.network.tls.issue.Identity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -20,7 +22,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +106,16 @@ final class FullNode implements AutoCloseable {
     return all.with("process.roles", "broker,controller")
         .with("controller.listener.names", "CONTROLLER")
         .with("controller.quorum.voters", "1@" + controller)
-        .with("listeners", plain.get("listeners") + ",CONTROLLER://" + controller)
+        .with(
+            "listeners",
+            plain.get("listeners")
+                + ",SSL://127.0.0.1:"
+                + Ports.free()
+                + ",CONTROLLER://"
+                + controller)
+        .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,SSL:SSL,CONTROLLER:PLAINTEXT")
+        .with("ssl.keystore.type", "PEM")
+        .with("ssl.keystore.location", keys(folder).toString())
         .with("share.coordinator.state.topic.num.partitions", "1")
         .with("remote.storage.url", Files.createDirectory(folder.resolve("bucket")).toUri() + "")
         .with("remote.backup.enable", "true")
@@ -110,6 +123,18 @@ final class FullNode implements AutoCloseable {
         .with("plugin.path", AcmeNode.jar(folder).toString())
         .with("acme.log", folder.resolve("calls").toString())
         .with("create.topic.policy.class.name", Acme.Rules.class.getName());
+  }
+
+  private static Path keys(Path folder) throws IOException {
+    Instant from = Instant.now().minusSeconds(60);
+    try {
+      Identity own =
+          Authority.create("CN=CA", from, Duration.ofDays(90))
+              .issue("CN=broker", List.of("127.0.0.1"), from, Duration.ofDays(90));
+      return Files.writeString(folder.resolve("broker.pem"), own.keyPem() + own.certificatePem());
+    } catch (GeneralSecurityException e) {
+      throw new IOException(e);
+    }
   }
 
   void awaitReady() throws IOException {
