@@ -18,7 +18,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileOwnerAttributeView;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Locale;
@@ -169,6 +171,11 @@ public final class ContainerSecurity {
     for (Path logDir : logDirs) {
       try {
         LastRun.read(volume, logDir).secured().write(volume, logDir);
+        Path file = logDir.resolve(LastRun.FILE_NAME);
+        if (Files.getOwner(file).getName().equals("root")) {
+          Files.getFileAttributeView(file, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+              .setOwner(Files.getOwner(logDir));
+        }
       } catch (IOException e) {
         if (++failures == logDirs.size()) {
           throw new ClientException("can't write to " + logDir + ": " + e, e);

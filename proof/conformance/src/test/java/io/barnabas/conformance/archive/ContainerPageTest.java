@@ -186,7 +186,7 @@ class ContainerPageTest {
     docker.awaitLog("kafka2", STARTED);
     docker.awaitLog("kafka3", STARTED);
     String asAdmin =
-        " --bootstrap-server kafka2:9092 --command-config config/security/client.properties";
+        " --bootstrap-server kafka2:9092 --command-config /opt/barnabas/config/security/client.properties";
     type("docker exec kafka2 barnabas cluster replicate" + asAdmin);
     type("docker exec kafka2 barnabas cluster may-stop --node 1 --wait 60" + asAdmin);
     type("docker stop kafka1");
@@ -258,7 +258,7 @@ class ContainerPageTest {
     assertOnlyAdminReads();
     type(REMOVE);
     assertThat(refused("docker run --rm -v barnabas:/var/lib/barnabas barnabas"))
-        .contains("now let everybody in");
+        .contains("last served with logins");
   }
 
   @Test
@@ -285,7 +285,9 @@ class ContainerPageTest {
     assertThat(refused(secure + "unused.properties")).contains("starts on /config/used.properties");
     type(secure + "used.properties; " + REMOVE);
 
-    assertThat(refused("docker run --rm " + options)).contains("now let everybody in");
+    assertThat(refused("docker run --rm " + options))
+        .contains("last served with logins")
+        .doesNotContain("chown");
   }
 
   @ParameterizedTest

@@ -144,6 +144,7 @@ class SystemdTest {
             """
             cd /srv/node
             bin/barnabas secure 127.0.0.2
+            sed -i '/^listeners=/s,//:,//127.0.0.2:,' config/server.properties
             bin/kafka-server-start.sh -daemon config/server.properties
             bin/barnabas cluster init 127.0.0.2 127.0.0.3 127.0.0.4
             """);
