@@ -271,6 +271,7 @@ class WindowsTest {
     Job broker =
         start(
             "log.dirs=C:\\kept\\node-1\\data",
+            "security.downgrade.enable=true",
             "remote.storage.url=file:///C:/kept/bucket",
             "remote.backup.enable=true",
             "remote.backup.key=KeptKeptKeptKeptKeptKeptKeptKeptKeptKeptKeA=",
@@ -382,8 +383,9 @@ class WindowsTest {
     String launcher = "set CLASSWORLDS_JAR=C:\\launcher.jar\n";
     wine.bash(
         "cd /data/wine/drive_c; busybox unzip -p apache-maven-*.zip '*/boot/*.jar' > launcher.jar");
+    // The repository is read-only, so it can't hold Maven's lock files.
     String build =
-        "mvnw.cmd -B -o -Dmaven.repo.local=Z:%s -pl build/checker process-sources"
+        "mvnw.cmd -B -o -Daether.syncContext.named.factory=rwlock-local -Dmaven.repo.local=Z:%s -pl build/checker process-sources"
             .formatted(REPOSITORY);
     assertThat(
             prompt
