@@ -1,5 +1,6 @@
 package io.barnabas.protocol.channel;
 
+import io.barnabas.environment.Clock;
 import io.barnabas.environment.DeadlineTimer;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.OutboundConnection;
@@ -17,7 +18,9 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Asks over one connection, from its opening to its end, and sorts out the answers. One shard. */
@@ -27,6 +30,10 @@ final class Conversation implements AnswerHandler {
   private final @Nullable SilenceWatch silence;
   private final OutboundConnection connection;
   private final ArrayDeque<Sent> inFlight = new ArrayDeque<>();
+  private final IntConsumer onThrottle = this::throttle;
+  private final Clock clock;
+  private long throttledUntilNs;
+  private boolean wasThrottled;
   private int nextCorrelationId;
   private boolean ended;
 
@@ -44,6 +51,7 @@ final class Conversation implements AnswerHandler {
       String clientId,
       @Nullable SilenceWatch silence,
       Consumer<IOException> onEnd) {
+    this.clock = shard.clock();
     this.silence = silence;
     this.clientId = clientId;
     this.onEnd = onEnd;
@@ -65,6 +73,9 @@ final class Conversation implements AnswerHandler {
     } catch (UnwritableMessageException e) {
       request.fail(e);
       return;
+    }
+    if (wasThrottled) {
+      request.postpone(Math.max(0, throttledUntilNs - clock.monotonicNs()));
     }
     if (request.isAnswered()) {
       inFlight.add(new Sent(request, version, correlationId));
@@ -95,7 +106,7 @@ final class Conversation implements AnswerHandler {
         throw new MalformedMessageException("there is no request for response " + answered);
       }
       removeFirst();
-      first.request().complete(first.version(), frame);
+      first.request().complete(first.version(), frame, onThrottle);
     } catch (MalformedMessageException e) {
       frame.release().run();
       IOException cause = new IOException("Malformed response: " + e.getMessage(), e);
@@ -104,6 +115,14 @@ final class Conversation implements AnswerHandler {
       }
       end(cause);
     }
+  }
+
+  /** The broker reads no request for so long (KIP-219), which must not count as a timeout. */
+  private void throttle(int ms) {
+    long ns = TimeUnit.MILLISECONDS.toNanos(ms);
+    wasThrottled = true;
+    throttledUntilNs = clock.monotonicNs() + ns;
+    inFlight.forEach(sent -> sent.request().postpone(ns));
   }
 
   private void removeFirst() {

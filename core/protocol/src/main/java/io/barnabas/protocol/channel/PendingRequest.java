@@ -4,17 +4,19 @@ import io.barnabas.environment.OutboundConnection.LentFrame;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.Throttled;
 import io.barnabas.protocol.frame.ResponseFrame;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntConsumer;
 
 /** A request without its answer. */
 final class PendingRequest<R extends Message> {
   private final Message request;
   private final ApiKey api;
   private final Class<R> answerType;
-  private final long deadlineNs;
+  private long deadlineNs;
   private final boolean isCopied;
   private final CompletableFuture<LentAnswer<R>> answer = new CompletableFuture<>();
   private short highestVersion;
@@ -77,6 +79,10 @@ final class PendingRequest<R extends Message> {
     return deadlineNs;
   }
 
+  void postpone(long ns) {
+    deadlineNs += ns;
+  }
+
   CompletionStage<LentAnswer<R>> answer() {
     return answer;
   }
@@ -95,11 +101,14 @@ final class PendingRequest<R extends Message> {
    *
    * @throws MalformedMessageException if it is not what was asked for; the memory is still lent
    */
-  void complete(short version, LentFrame frame) {
+  void complete(short version, LentFrame frame, IntConsumer onThrottle) {
     ByteBuffer bytes = isCopied && !frame.isOwned() ? copy(frame.bytes()) : frame.bytes();
     R message = answerType.cast(ResponseFrame.read(api, version, bytes));
     if (isCopied) {
       frame.release().run();
+    }
+    if (message instanceof Throttled throttled && throttled.throttleTimeMs() > 0) {
+      onThrottle.accept(throttled.throttleTimeMs());
     }
     answer.complete(new LentAnswer<>(message, isCopied ? () -> {} : frame.release()));
   }

@@ -61,6 +61,8 @@ class RequestChannelTest {
       RequestFrame frame = RequestFrame.read(exchange.frame());
       switch (frame.readBody()) {
         case HeartbeatRequest heartbeat when heartbeat.memberId().equals("silent") -> {}
+        case HeartbeatRequest heartbeat when heartbeat.memberId().equals("greedy") ->
+            respond(exchange, frame, new HeartbeatResponse().throttleTimeMs(10_000));
         case HeartbeatRequest heartbeat ->
             respond(
                 exchange,
@@ -128,6 +130,19 @@ class RequestChannelTest {
 
   private void pass(int seconds) {
     world.runFor(seconds * SECOND_NS);
+  }
+
+  @Test
+  void aThrottledConnectionHasMoreTimeForRequestsInFlightAndNewOnes() {
+    listen();
+    heartbeat("greedy", 0);
+    heartbeat("silent", 0);
+    pass(1);
+    heartbeat("silent", 0);
+    pass(9);
+    assertThat(heard).containsExactly((short) 0);
+    pass(3);
+    assertThat(heard).endsWith(RequestTimeoutException.class, RequestTimeoutException.class);
   }
 
   @Test
