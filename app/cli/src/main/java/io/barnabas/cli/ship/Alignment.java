@@ -3,7 +3,6 @@ package io.barnabas.cli.ship;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Finds the last shipped lines in an edited file, though some were changed, removed or inserted. It
@@ -24,11 +23,6 @@ final class Alignment {
   Alignment(List<Integer> wanted) {
     this.wanted = wanted;
     this.scores = new int[wanted.size() + 1];
-  }
-
-  /** Lines that repeat all the time are found anywhere, and prove nothing. */
-  boolean isTelling() {
-    return 2 * Set.copyOf(wanted).size() > wanted.size();
   }
 
   /** Takes the file's next line. */

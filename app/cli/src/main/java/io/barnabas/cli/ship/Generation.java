@@ -15,16 +15,13 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** One file of a log at one moment: the one that is written, or one that was rotated away. */
-record Generation(Path path, String inode, long sizeBytes, long modifiedMs, long createdMs) {
+record Generation(Path path, String inode, long sizeBytes, long modifiedMs) {
   /**
    * What rotation adds to a name: a number, a date, or "old". Editors' backups are not among them.
    */
   private static final String MARK = "[._-](\\d[\\dT._:-]*|old)";
 
-  private static final String PACKED = "\\.(gz|zip)";
-
-  /** Compression that the JDK can't read. */
-  private static final String UNREADABLE = "\\.(bz2|xz|zst|lz4|lzo|lzma|7z|Z)";
+  private static final String PACKED = Archive.SUFFIX;
 
   /** A date, a Unix time or "old": no other log is named so. */
   private static final Pattern DATED =
@@ -45,8 +42,7 @@ record Generation(Path path, String inode, long sizeBytes, long modifiedMs, long
                   path,
                   String.valueOf(file.fileKey()),
                   file.size(),
-                  file.lastModifiedTime().toMillis(),
-                  file.creationTime().toMillis()))
+                  file.lastModifiedTime().toMillis()))
           .filter(_ -> file.isRegularFile());
     } catch (NoSuchFileException _) {
       return Optional.empty();
@@ -54,20 +50,22 @@ record Generation(Path path, String inode, long sizeBytes, long modifiedMs, long
   }
 
   /**
-   * The rotated files beside a log, the oldest first.
+   * The files that are named like a log's rotated ones, the oldest first.
    *
    * @param otherLogs are left out, whatever they are called
    */
-  static List<Generation> rotatedFrom(Path log, Set<Path> otherLogs) throws IOException {
+  static List<Generation> rotatedFrom(Path log, Set<Path> folders, Set<Path> otherLogs)
+      throws IOException {
     List<Generation> found = new ArrayList<>();
     Predicate<Path> isOwn = rotatedNames(log);
     for (Path other : otherLogs.stream().filter(isOwn).toList()) {
       isOwn = isOwn.and(rotatedNames(other).or(other::equals).negate());
     }
-    try (DirectoryStream<Path> files =
-        Files.newDirectoryStream(log.resolveSibling(""), isOwn::test)) {
-      for (Path file : files) {
-        at(file).filter(one -> !one.isBeingPacked()).ifPresent(found::add);
+    for (Path folder : folders) {
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, isOwn::test)) {
+        for (Path file : files) {
+          at(file).filter(one -> !one.isBeingPacked()).ifPresent(found::add);
+        }
       }
     }
     found.sort(
@@ -76,23 +74,22 @@ record Generation(Path path, String inode, long sizeBytes, long modifiedMs, long
     return found;
   }
 
-  /** The rotated files that were changed since a time, and are compressed in another format. */
-  static List<Path> unreadableSince(Path log, long modifiedMs) throws IOException {
-    List<Path> found = new ArrayList<>();
+  /** The file beside a log that has an inode, whatever it is called. */
+  static Optional<Generation> withInode(Path log, String inode) throws IOException {
     try (DirectoryStream<Path> files =
-        Files.newDirectoryStream(log.resolveSibling(""), rotatedNames(log, UNREADABLE)::test)) {
+        Files.newDirectoryStream(log.resolveSibling(""), Files::isReadable)) {
       for (Path file : files) {
-        at(file).filter(one -> one.modifiedMs() > modifiedMs).ifPresent(_ -> found.add(file));
+        Optional<Generation> found =
+            at(file).filter(it -> it.hasInode() && it.inode().equals(inode));
+        if (found.isPresent()) {
+          return found;
+        }
       }
     }
-    return found;
+    return Optional.empty();
   }
 
   private static Predicate<Path> rotatedNames(Path log) {
-    return rotatedNames(log, "(" + PACKED + ")?");
-  }
-
-  private static Predicate<Path> rotatedNames(Path log, String suffix) {
     String name = log.getFileName().toString();
     int dot = name.contains(".") ? name.lastIndexOf('.') : name.length();
     String ending = Pattern.quote(name.substring(dot));
@@ -100,38 +97,46 @@ record Generation(Path path, String inode, long sizeBytes, long modifiedMs, long
         Pattern.compile(
             "%s(%s|%s)%s"
                 .formatted(
-                    Pattern.quote(name.substring(0, dot)), ending + MARK, MARK + ending, suffix));
+                    Pattern.quote(name.substring(0, dot)),
+                    ending + MARK + "(\\.[a-zA-Z]+)?",
+                    MARK + ending,
+                    "(" + PACKED + ")?"));
     return file -> names.matcher(file.getFileName().toString()).matches();
   }
 
-  /**
-   * The number in a name like {@code worker-2.log}, which may be a rotated {@code worker.log} or
-   * another log. Empty where the name can only come from rotation.
-   */
-  Optional<String> ambiguousNumber(Path log) {
-    return isNumberedArchive(log) ? Optional.empty() : number(log);
-  }
-
-  /** Like {@code worker-2.log.gz}: mostly rotated, but it may be another log, compressed. */
-  boolean isNumberedArchive(Path log) {
-    return isPacked() && number(log).filter(mark -> mark.matches("\\d+")).isPresent();
-  }
-
-  /** What stands before the log's extension, unless it is a date. */
-  Optional<String> number(Path log) {
-    String own = path.getFileName().toString().replaceFirst(PACKED + "$", "");
+  /** Whether it is named like {@code worker-2.log}, which may as well be another program's log. */
+  boolean isAmbiguous(Path log) {
+    if (hasAddedExtension(log)) {
+      return true;
+    }
+    String own = plainName();
     String name = log.getFileName().toString();
     int dot = name.lastIndexOf('.');
-    if (own.length() <= name.length() || own.startsWith(dot < 0 ? name + "." : name)) {
-      return Optional.empty();
+    if (!rotatedNames(log).test(path)
+        || own.length() <= name.length()
+        || own.startsWith(dot < 0 ? name + "." : name)) {
+      return false;
     }
     int stem = dot < 0 ? name.length() : dot;
-    return Optional.of(own.substring(stem + 1, stem + own.length() - name.length()))
-        .filter(mark -> !DATED.matcher(mark).matches());
+    return !DATED.matcher(own.substring(stem + 1, stem + own.length() - name.length())).matches();
+  }
+
+  /** Whether it is named like {@code app.log.1.old}, as by logrotate's {@code addextension}. */
+  boolean hasAddedExtension(Path log) {
+    return plainName().matches(Pattern.quote(log.getFileName().toString()) + MARK + "\\.[a-zA-Z]+");
+  }
+
+  /** What the names of a log's rotated files have in common. */
+  String scheme() {
+    return plainName().replaceAll("\\d+", "#");
+  }
+
+  private String plainName() {
+    return path.getFileName().toString().replaceFirst(PACKED + "$", "");
   }
 
   boolean isPacked() {
-    return path.toString().endsWith(".gz") || path.toString().endsWith(".zip");
+    return path.toString().matches("(?s).*" + PACKED);
   }
 
   private boolean isBeingPacked() {

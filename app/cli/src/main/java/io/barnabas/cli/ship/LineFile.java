@@ -1,75 +1,109 @@
 package io.barnabas.cli.ship;
 
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.ZipException;
-import java.util.zip.ZipInputStream;
 
 /** Reads lines from an open file, which stays readable when it is renamed or deleted. */
 final class LineFile implements Closeable {
   /** A longer line goes in pieces: brokers take about twice as much by default. */
   static final int MAX_LINE_BYTES = 512 << 10;
 
-  private static final int READ_BYTES = 2 * MAX_LINE_BYTES;
+  static final int READ_BYTES = 2 * MAX_LINE_BYTES;
   private static final int MAX_LINES = 20_000;
   private static final int CHECKED_BYTES = 1024;
-  private static final int LAST_LINES = 32;
+  private static final int KEPT_LINES = 32;
+
+  /** More zeros than a character of any encoding begins with. */
+  private static final int HOLE_BYTES = 4;
 
   private final Path path;
-  private final FileChannel channel;
+  private FileChannel channel;
+  private boolean isPacked;
+
+  /**
+   * Where offsets count from; -1 until it is known. A writer that does not append leaves zeros at
+   * the start of a file that was truncated under it.
+   */
+  private long origin = -1;
 
   LineFile(Generation file) throws IOException {
     path = file.path();
-    channel = file.isPacked() ? unpacked(file.path()) : FileChannel.open(file.path());
+    isPacked = file.isPacked();
+    channel = FileChannel.open(path);
   }
 
-  private static FileChannel unpacked(Path packed) throws IOException {
-    Path plain = Files.createTempFile("barnabas-ship", "");
-    try (InputStream raw = Files.newInputStream(packed);
-        InputStream in =
-            packed.toString().endsWith(".zip") ? firstEntry(raw) : new GZIPInputStream(raw);
-        OutputStream out = Files.newOutputStream(plain)) {
-      in.transferTo(out);
-      return FileChannel.open(plain);
-    } catch (ZipException | EOFException e) {
-      throw new IOException(packed + " is not complete; if it stays so, move it away", e);
-    } finally {
-      Files.delete(plain);
+  /** The size of the content. */
+  long size() throws IOException {
+    if (isPacked) {
+      channel = Archive.unpack(path, channel);
+      isPacked = false;
     }
-  }
-
-  private static InputStream firstEntry(InputStream raw) throws IOException {
-    ZipInputStream zip = new ZipInputStream(raw);
-    if (zip.getNextEntry() == null) {
-      throw new EOFException("no entry");
+    if (origin < 0) {
+      origin = leadingZeros();
     }
-    return zip;
+    return Math.max(0, channel.size() - origin);
   }
 
-  /** Whether the bytes before the place are those that were shipped. */
+  private long leadingZeros() throws IOException {
+    ByteBuffer piece = ByteBuffer.allocate(LineFormat.HEAD_BYTES);
+    long zeros = 0;
+    while (channel.read(piece.clear(), zeros) > 0) {
+      int text = piece.flip().mismatch(ByteBuffer.allocate(piece.limit()));
+      zeros += text < 0 ? piece.limit() : text;
+      if (text >= 0) {
+        break;
+      }
+    }
+    return zeros < HOLE_BYTES ? 0 : zeros;
+  }
+
+  /** Whether the bytes at the start and before the place are those that were shipped. */
   boolean holds(Place place) throws IOException {
     return place.offset() > 0
-        && channel.size() >= place.offset()
-        && checksumBefore(place.offset()) == place.tail();
+        && size() >= place.offset()
+        && checksumBefore(place.offset()) == place.tail()
+        && checksumBefore(Math.min(place.offset(), CHECKED_BYTES)) == place.head();
   }
 
   /** Whether this is a copy that was made before the last lines were written and shipped. */
   boolean endsBefore(Place place) throws IOException {
-    return channel.size() >= CHECKED_BYTES
-        && channel.size() < place.offset()
-        && checksumBefore(CHECKED_BYTES) == place.head();
+    if (size() >= CHECKED_BYTES) {
+      return size() < place.offset() && checksumBefore(CHECKED_BYTES) == place.head();
+    }
+    List<Integer> own = end().firstLines();
+    return size() < place.offset()
+        && !own.isEmpty()
+        && Collections.indexOfSubList(place.firstLines(), own) == 0;
+  }
+
+  /** The place behind all that the file has now. */
+  Place end() throws IOException {
+    return placeAt(size(), List.of());
+  }
+
+  private Place placeAt(long offset, List<Integer> lastLines) throws IOException {
+    List<Integer> first =
+        read(Place.START, true).all().stream()
+            .limit(KEPT_LINES)
+            .filter(it -> it.end() <= offset)
+            .map(it -> checksum(it.text()))
+            .toList();
+    return new Place(
+        offset,
+        checksumBefore(Math.min(offset, CHECKED_BYTES)),
+        checksumBefore(offset),
+        first,
+        lastLines);
   }
 
   /**
@@ -78,6 +112,14 @@ final class LineFile implements Closeable {
    * @param isFinished whether nothing is appended any more, so that the last line needs no ending
    */
   Lines read(Place from, boolean isFinished) throws IOException {
+    return read(from, isFinished, READ_BYTES);
+  }
+
+  /** The same, ending with the line that reaches {@code maxBytes}. */
+  Lines read(Place from, boolean isFinished, int maxBytes) throws IOException {
+    if (from.offset() == 0) {
+      origin = -1;
+    }
     // The bytes before the place come with the same read, so that a truncation can't come between.
     int known = (int) Math.min(CHECKED_BYTES, from.offset());
     long base = from.offset() - known;
@@ -89,6 +131,13 @@ final class LineFile implements Closeable {
         new LineFormat(bytes(0, LineFormat.HEAD_BYTES), path.toString())
             .split(
                 bytes.position(known), base, isFinished && bytes.limit() < READ_BYTES, MAX_LINES);
+    int fitting =
+        (int) lines.stream().takeWhile(it -> it.end() - from.offset() < maxBytes).count() + 1;
+    boolean isCut = fitting < lines.size();
+    if (isCut) {
+      lines = lines.subList(0, fitting);
+      bytes.position((int) (lines.getLast().end() - base));
+    }
     int end = bytes.position();
     int checked = Math.min(CHECKED_BYTES, end);
     return new Lines(
@@ -97,9 +146,17 @@ final class LineFile implements Closeable {
             base + end,
             base == 0 ? checksum(bytes.slice(0, checked)) : from.head(),
             checksum(bytes.slice(end - checked, checked)),
-            lastOf(from.lastLines(), lines),
-            from.inode(),
-            from.modifiedMs()));
+            from.firstLines().size() == from.lastLines().size()
+                ? firstOf(from.firstLines(), lines)
+                : from.firstLines(),
+            lastOf(from.lastLines(), lines)),
+        isCut || lines.size() == MAX_LINES || bytes.limit() == READ_BYTES);
+  }
+
+  private static List<Integer> firstOf(List<Integer> before, List<Lines.Line> lines) {
+    return Stream.concat(before.stream(), lines.stream().map(it -> checksum(it.text())))
+        .limit(KEPT_LINES)
+        .toList();
   }
 
   private static List<Integer> lastOf(List<Integer> before, List<Lines.Line> lines) {
@@ -109,34 +166,50 @@ final class LineFile implements Closeable {
   }
 
   private static <T> List<T> last(List<T> all) {
-    return all.subList(Math.max(0, all.size() - LAST_LINES), all.size());
+    return all.subList(Math.max(0, all.size() - KEPT_LINES), all.size());
   }
 
-  /** Where a place is after an edit; empty if this is another text. */
-  Optional<Place> find(Place old) throws IOException {
-    if (holds(old)) {
-      return Optional.of(old);
-    }
-    Alignment alignment = new Alignment(old.lastLines());
-    if (!alignment.isTelling()) {
+  /**
+   * Finds a place after an edit; empty if this is another text.
+   *
+   * @return the new place, and the lines that were put before the old first ones
+   */
+  Optional<Lines> find(Place old) throws IOException {
+    if (!old.isTelling() || old.lastLines().isEmpty()) {
       return Optional.empty();
     }
-    for (Lines lines = read(Place.after(0), true);
+    Alignment alignment = new Alignment(old.lastLines());
+    for (Lines lines = read(Place.START, true);
         !lines.isEmpty();
         lines = read(lines.next(), true)) {
       lines.all().forEach(line -> alignment.add(checksum(line.text()), line.end()));
     }
-    long end = alignment.end();
+    // The bytes before an unmoved place tell more than lines that may also occur earlier.
+    long end =
+        size() >= old.offset() && checksumBefore(old.offset()) == old.tail()
+            ? old.offset()
+            : alignment.end();
     return end == 0
         ? Optional.empty()
         : Optional.of(
-            new Place(
-                end,
-                checksumBefore(Math.min(end, CHECKED_BYTES)),
-                checksumBefore(end),
-                alignment.lines(),
-                old.inode(),
-                old.modifiedMs()));
+            new Lines(
+                newFirstLines(old, end),
+                placeAt(end, end == old.offset() ? old.lastLines() : alignment.lines()),
+                false));
+  }
+
+  /** None if the old first lines are gone, as when a log is cut from its start. */
+  private List<Lines.Line> newFirstLines(Place old, long end) throws IOException {
+    List<Lines.Line> lines =
+        read(Place.START, true).all().stream().filter(it -> it.end() <= end).toList();
+    Predicate<Lines.Line> isOld = it -> old.firstLines().contains(checksum(it.text()));
+    for (int i = 0; i < lines.size(); i++) {
+      if (isOld.test(lines.get(i))
+          && (i == 0 || i + 1 == lines.size() || isOld.test(lines.get(i + 1)))) {
+        return lines.subList(0, i);
+      }
+    }
+    return List.of();
   }
 
   private int checksumBefore(long offset) throws IOException {
@@ -145,10 +218,10 @@ final class LineFile implements Closeable {
   }
 
   private ByteBuffer bytes(long offset, int atMost) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(channel.size() - offset, 0, atMost));
+    ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(size() - offset, 0, atMost));
     int read = 0;
     while (bytes.hasRemaining() && read >= 0) {
-      read = channel.read(bytes, offset + bytes.position());
+      read = channel.read(bytes, origin + offset + bytes.position());
     }
     return bytes.flip();
   }

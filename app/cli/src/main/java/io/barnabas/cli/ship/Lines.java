@@ -7,8 +7,9 @@ import java.util.List;
  * Lines that were read together.
  *
  * @param next the place behind them
+ * @param isFull whether the file may have more lines already
  */
-record Lines(List<Line> all, Place next) {
+record Lines(List<Line> all, Place next, boolean isFull) {
   /**
    * A line without its ending.
    *
@@ -17,14 +18,10 @@ record Lines(List<Line> all, Place next) {
   record Line(ByteBuffer text, long end) {}
 
   static Lines noneAt(Place place) {
-    return new Lines(List.of(), place);
+    return new Lines(List.of(), place, false);
   }
 
   boolean isEmpty() {
     return all.isEmpty();
-  }
-
-  Lines in(Generation file) {
-    return new Lines(all, next.in(file));
   }
 }

@@ -7,6 +7,7 @@ import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description = {
       "Send the lines of log files to a topic, and follow the files as they grow.", "",
-      "Files may be rotated (app.log.1, app-2026-12-24.log, also with .gz), truncated or edited, also while this does not run. An edit of lines that were sent is not sent.",
+      "Files may be rotated (app.log.1, app-2026-12-24.log, also compressed), truncated or edited, also while this does not run. An edit of lines that were sent is not sent, except for new first lines.",
           "",
       "The place in each file is saved in the topic barnabas-ship, in one transaction with the lines. So consumers with isolation.level=read_committed get each line once."
     },
@@ -87,6 +88,13 @@ public final class ShipCommand implements Callable<Integer> {
   private boolean numberedRotation;
 
   @Option(
+      names = "--rotated-dir",
+      paramLabel = "FOLDER",
+      description =
+          "Another folder to which files are rotated, as by logrotate's olddir. It may be relative to the log's.")
+  private List<Path> rotatedFolders = new ArrayList<>();
+
+  @Option(
       names = "--bootstrap-server",
       paramLabel = "HOST:PORT",
       description = "A broker of the cluster; localhost:9092 if left out.")
@@ -122,7 +130,12 @@ public final class ShipCommand implements Callable<Integer> {
                           log,
                           logs,
                           new FollowedLog.Options(
-                              once ? 0 : IDLE_STEPS_OF_AN_EDIT, once, numberedRotation),
+                              once ? 0 : IDLE_STEPS_OF_AN_EDIT,
+                              once,
+                              numberedRotation,
+                              rotatedFolders.stream()
+                                  .map(it -> log.resolveSibling(it).normalize())
+                                  .toList()),
                           () -> new Shipment(cluster, settings, topic, machine + ":" + log)))
               .toList();
       try {
@@ -141,14 +154,22 @@ public final class ShipCommand implements Callable<Integer> {
   private Path checked(Path given) {
     Path file = given.toAbsolutePath().normalize();
     if (Files.notExists(file)) {
-      if (once || !Files.isDirectory(file.resolveSibling(""))) {
+      if (!Files.isDirectory(file.resolveSibling("")) || (once && !wasRotated(file))) {
         throw new UsageException("there is no " + file + "; is it spelled right?");
       }
-      console.err().println("There is no " + file + " yet; waiting for it.");
+      console.err().println("There is no " + file + (once ? " now." : " yet; waiting for it."));
     } else if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new UsageException(file + " is not a file that this user may read");
     }
     return file;
+  }
+
+  private static boolean wasRotated(Path log) {
+    try {
+      return !Generation.rotatedFrom(log, Set.of(log.resolveSibling("")), Set.of()).isEmpty();
+    } catch (IOException e) {
+      throw new UsageException("can't list the folder of " + log + ": " + e);
+    }
   }
 
   private static String hostName() {

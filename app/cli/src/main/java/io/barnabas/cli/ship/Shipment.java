@@ -32,7 +32,7 @@ final class Shipment implements AutoCloseable {
   private final String source;
   private final String id;
   private final Producer<String, ByteBuffer> producer;
-  private Optional<Place> saved = Optional.empty();
+  private Optional<Positions> saved = Optional.empty();
 
   /**
    * @param source names machine and file; it is the key of the lines, so they stay in order
@@ -51,7 +51,7 @@ final class Shipment implements AutoCloseable {
   }
 
   /** Shuts out whoever shipped this log before, and tells how far that one has come. */
-  Optional<Place> takeOver() {
+  Optional<Positions> takeOver() {
     new TopicAdmin(cluster)
         .createIfAbsent(new NewTopic(PLACES.topic(), 1, (short) -1, List.of(), COMPACTED));
     producer.topic(topic);
@@ -65,11 +65,7 @@ final class Shipment implements AutoCloseable {
       while (committed.position(PLACES) < end) {
         committed.poll(Duration.ofSeconds(1)).stream()
             .filter(record -> id.equals(record.key()))
-            .forEach(
-                record ->
-                    saved =
-                        Optional.ofNullable(record.value())
-                            .map(Json.reader(Place.class)::deserialize));
+            .forEach(record -> saved = Optional.ofNullable(record.value()).map(Positions::parse));
       }
     }
     return saved;
@@ -84,20 +80,18 @@ final class Shipment implements AutoCloseable {
   }
 
   /** After a failure nobody knows whether the lines count. Then a new shipment has to take over. */
-  void send(Lines lines) {
-    if (lines.isEmpty() && saved.equals(Optional.of(lines.next()))) {
+  void send(FollowedLog.Batch batch) {
+    if (batch.lines().isEmpty() && saved.equals(Optional.of(batch.next()))) {
       return;
     }
-    ByteBuffer place = ByteBuffer.wrap(Json.writer().serialize(lines.next()));
+    ByteBuffer place = ByteBuffer.wrap(Json.writer().serialize(batch.next()));
     producer.inTransaction(
         () -> {
-          lines
-              .all()
-              .forEach(line -> producer.send(new ProducerRecord<>(topic, source, line.text())));
+          batch.lines().forEach(line -> producer.send(new ProducerRecord<>(topic, source, line)));
           producer.send(
               new ProducerRecord<>(PLACES.topic(), PLACES.partition(), null, id, place, List.of()));
         });
-    saved = Optional.of(lines.next());
+    saved = Optional.of(batch.next());
   }
 
   @Override

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FollowedLogTest {
   @TempDir Path folder;
@@ -31,7 +32,7 @@ class FollowedLogTest {
   private final List<String> warnings = new ArrayList<>();
   private Path file;
   private FollowedLog log;
-  private Optional<Place> saved = Optional.empty();
+  private Optional<Positions> saved = Optional.empty();
   private long nowMs = 1_000;
 
   @BeforeEach
@@ -52,17 +53,17 @@ class FollowedLogTest {
     if (log != null) {
       log.close();
     }
-    FollowedLog.Options options = new FollowedLog.Options(1, false, false);
+    FollowedLog.Options options = new FollowedLog.Options(1, false, false, List.of());
     log =
         new FollowedLog(
             file, Set.of(file, folder.resolve("app-2.log")), saved, options, warnings::add);
   }
 
   private boolean step() throws IOException {
-    Lines lines = log.next();
-    lines.all().forEach(line -> shipped.add(UTF_8.decode(line.text()).toString()));
+    FollowedLog.Batch lines = log.next(LineFile.READ_BYTES);
+    lines.lines().forEach(line -> shipped.add(UTF_8.decode(line).toString()));
     saved = Optional.of(lines.next());
-    return !lines.isEmpty();
+    return !lines.lines().isEmpty();
   }
 
   private List<String> ship() throws IOException {
@@ -119,6 +120,9 @@ class FollowedLogTest {
     lines.remove(index);
     if (random.nextBoolean()) {
       lines.add(index, "edited at " + nowMs);
+      if (index == 0) {
+        written.add(lines.getFirst());
+      }
     }
     if (random.nextBoolean()) {
       Files.move(file, folder.resolve("app.log~"), StandardCopyOption.REPLACE_EXISTING);
@@ -231,6 +235,99 @@ class FollowedLogTest {
     Files.delete(file);
     append(folder.resolve("app-2.log"), "of another log\n");
     write(1);
+    assertThat(ship()).isEqualTo(written);
+  }
+
+  @Test
+  void a_worker_that_writes_on_in_the_renamed_file_is_followed() throws IOException {
+    write(10);
+    ship();
+    Path rotated = rename();
+    for (int round = 0; round < 10; round++) {
+      write(1);
+      ship();
+      if (round % 3 == 0) {
+        restart();
+      }
+      written.add("from the old worker " + round);
+      append(rotated, written.getLast() + "\n");
+      if (round == 9) {
+        pack(rotated);
+      }
+      ship();
+    }
+    assertThat(shipped).isEqualTo(written);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 300})
+  void a_new_first_line_is_shipped_and_no_other_again(int count) throws IOException {
+    write(count);
+    ship();
+    overwrite("a header\n" + Files.readString(file));
+    ship();
+    overwrite(Files.readString(file).replace("a header", "A HEADER"));
+    written.addAll(List.of("a header", "A HEADER"));
+    write(1);
+    assertThat(ship()).isEqualTo(written);
+  }
+
+  @Test
+  void identical_lines_after_a_truncation_are_new_lines() throws IOException {
+    append(file, "beat\n".repeat(100));
+    ship();
+    overwrite("");
+    step();
+    append(file, "beat\n".repeat(150));
+    assertThat(ship()).hasSize(250);
+    copy();
+    overwrite("beat\n".repeat(200));
+    restart();
+    assertThat(ship()).hasSize(450);
+  }
+
+  @Test
+  void a_file_that_gets_any_other_name_is_read_to_its_end() throws IOException {
+    write(3);
+    ship();
+    write(3);
+    Files.move(file, folder.resolve("kept for the audit"));
+    write(3);
+    restart();
+    assertThat(ship()).isEqualTo(written);
+  }
+
+  @Test
+  void the_positions_stay_few() throws IOException {
+    for (int i = 0; i < 40; i++) {
+      write(2);
+      rename();
+      ship();
+    }
+    restart();
+    assertThat(ship()).isEqualTo(written);
+    assertThat(saved.orElseThrow().files()).hasSizeLessThan(20);
+  }
+
+  @Test
+  void the_single_position_of_an_earlier_release_is_continued() throws IOException {
+    write(3);
+    ship();
+    Positions.Position last = saved.orElseThrow().files().getLast();
+    String stored =
+        "{'offset':%d,'head':%d,'tail':%d,'lastLines':%s,'inode':'%s','modifiedMs':%d}"
+            .formatted(
+                last.place().offset(),
+                last.place().head(),
+                last.place().tail(),
+                last.place().lastLines(),
+                last.inode(),
+                nowMs);
+    saved = Optional.of(Positions.parse(UTF_8.encode(stored.replace('\'', '"'))));
+    write(1);
+    pack(rename());
+    write(1);
+    restart();
     assertThat(ship()).isEqualTo(written);
   }
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Ships realistic application logs, simulating repeated runs of {@code ship --once}. */
 class OrdinaryLogsTest {
   @TempDir Path folder;
-  private Optional<Place> saved = Optional.empty();
+  private Optional<Positions> saved = Optional.empty();
   private final List<String> warnings = new ArrayList<>();
   private boolean numberedRotation;
   private long nowMs = 1_000;
@@ -58,14 +58,14 @@ class OrdinaryLogsTest {
             file,
             Set.of(file),
             saved,
-            new FollowedLog.Options(0, true, numberedRotation),
+            new FollowedLog.Options(0, true, numberedRotation, List.of()),
             warnings::add)) {
-      Lines lines;
+      FollowedLog.Batch lines;
       do {
-        lines = log.next();
-        lines.all().forEach(line -> shipped.add(UTF_8.decode(line.text()).toString()));
+        lines = log.next(LineFile.READ_BYTES);
+        lines.lines().forEach(line -> shipped.add(UTF_8.decode(line).toString()));
         saved = Optional.of(lines.next());
-      } while (!lines.isEmpty());
+      } while (!lines.lines().isEmpty());
     }
     return shipped;
   }
@@ -98,14 +98,14 @@ class OrdinaryLogsTest {
   }
 
   @Test
-  void utf16_without_a_mark_is_refused_but_the_zeros_of_a_truncated_log_are_not()
+  void utf16_without_a_mark_is_refused_and_the_zeros_of_a_truncated_log_are_skipped()
       throws IOException {
     append("worker.log", "one\n".getBytes(UTF_16LE));
     assertThatThrownBy(this::ship)
         .hasMessageContainingAll("worker.log", "without a byte order mark");
 
     Files.writeString(folder.resolve("worker.log"), "\0\0\0\0\0one\n");
-    assertThat(ship()).containsExactly("\0\0\0\0\0one");
+    assertThat(ship()).containsExactly("one");
   }
 
   @Test
@@ -167,16 +167,18 @@ class OrdinaryLogsTest {
   }
 
   @Test
-  void a_log_that_rotates_by_number_is_followed() throws IOException {
+  void a_numbered_file_that_was_never_seen_waits_for_the_user_to_vouch() throws IOException {
     append("worker.log", "started\n");
     ship();
     for (int i = 1; i <= 3; i++) {
       append("worker.log", "file " + i + "\n");
       rotateTo("worker-" + i + ".log");
     }
-    append("worker-8081.log", "foreign\n");
     append("worker.log", "live\n");
-    assertThat(ship()).containsExactly("file 1", "file 2", "file 3", "live");
+    assertThat(ship()).containsExactly("file 1", "live");
+    assertThat(warnings).hasSize(2).allMatch(it -> it.contains("--numbered-rotation"));
+    numberedRotation = true;
+    assertThat(ship()).containsExactly("file 2", "file 3");
   }
 
   @Test
@@ -206,16 +208,35 @@ class OrdinaryLogsTest {
   }
 
   @Test
-  void an_archive_that_cannot_be_read_is_reported_once_if_it_is_newer_than_the_place()
-      throws IOException {
-    append("worker.log.2.xz", "old");
+  void an_archive_that_cannot_be_read_stops_the_shipper_until_it_is_unpacked() throws IOException {
+    append("worker.log.2.7z", "old");
     append("worker.log", "started\n");
     ship();
-    append("worker.log.1.xz", "new");
-    RotatedFileFilter siblings = new RotatedFileFilter(folder.resolve("worker.log"), warnings::add);
-    warnings.clear();
-    siblings.reportUnreadable(saved.orElseThrow());
-    siblings.reportUnreadable(saved.orElseThrow());
-    assertThat(warnings).singleElement().asString().contains("worker.log.1.xz");
+    append("worker.log.1.7z", "new");
+    Files.writeString(folder.resolve("worker.log"), "live\n");
+    assertThatThrownBy(this::ship).hasMessageContainingAll("worker.log.1.7z", "Unpack it");
+    append("worker.log.1", "started\npacked\n");
+    assertThat(ship()).containsExactly("packed", "live");
+  }
+
+  @Test
+  void files_that_all_have_the_same_lines_are_each_shipped() throws IOException {
+    append("worker.log", "starting\nloading\ncrashed\n");
+    ship();
+    for (int i = 1; i <= 2; i++) {
+      rotateTo("worker.log." + i);
+      append("worker.log", "starting\nloading\ncrashed\n");
+    }
+    assertThat(ship()).hasSize(6);
+  }
+
+  @Test
+  void a_copy_of_mostly_equal_lines_is_not_shipped() throws IOException {
+    for (int i = 1; i <= 4; i++) {
+      append("worker.log", "line " + i + "\n" + "ok\n".repeat(5));
+      assertThat(ship()).hasSize(6);
+      append("worker.log." + i, Files.readString(folder.resolve("worker.log")));
+    }
+    assertThat(ship()).isEmpty();
   }
 }

@@ -20,11 +20,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +125,26 @@ class ShipTest {
     write(10);
     assertThat(Tools.ofBarnabas(MAIN, arguments).exitCode()).isZero();
     assertThat(read(broker, "numbered", "read_committed", written.getLast())).isEqualTo(written);
+  }
+
+  @Test
+  @Tag("long")
+  @Timeout(180)
+  void a_backlog_is_shipped_under_a_small_quota(Broker broker) throws Exception {
+    try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+      var client = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "slow-shipper"));
+      var rate = new ClientQuotaAlteration.Op("producer_byte_rate", 10_000.0);
+      admin
+          .alterClientQuotas(List.of(new ClientQuotaAlteration(client, List.of(rate))))
+          .all()
+          .get();
+    }
+    write(5_000);
+    List<String> arguments = arguments(broker, "throttled");
+    Path settings = Files.writeString(folder.resolve("settings"), "client.id=slow-shipper");
+    arguments.addAll(List.of("--once", "--command-config", settings.toString()));
+    assertThat(start(arguments).waitFor()).as(this::output).isZero();
+    assertThat(read(broker, "throttled", "read_committed", written.getLast())).isEqualTo(written);
   }
 
   @Test
