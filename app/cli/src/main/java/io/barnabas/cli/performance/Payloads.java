@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 
 /** Makes the values to send. */
 @FunctionalInterface
@@ -43,11 +44,16 @@ interface Payloads {
    */
   static Payloads ofFile(Path file, String delimiter, RandomGenerator random) {
     try {
-      List<byte[]> pieces = delimiter.equals("\n") ? lines(file) : split(file, delimiter);
+      List<byte[]> pieces =
+          delimiter.equals("\n") || delimiter.equals("\\n") ? lines(file) : split(file, delimiter);
       if (pieces.isEmpty()) {
         throw new UsageException(file + " is empty: there is nothing to send");
       }
       return _ -> pieces.get(random.nextInt(pieces.size()));
+    } catch (PatternSyntaxException e) {
+      throw new UsageException(
+          "--payload-delimiter is a regular expression: %s. Put a backslash before a sign that stands for itself"
+              .formatted(e.getDescription()));
     } catch (IOException e) {
       throw new UsageException("can't read the payload file " + e.getMessage());
     }
@@ -68,7 +74,7 @@ interface Payloads {
   }
 
   private static List<byte[]> split(Path file, String delimiter) throws IOException {
-    return Pattern.compile(Pattern.quote(delimiter))
+    return Pattern.compile(delimiter)
         .splitAsStream(UserText.readKeepingLineEnds(file))
         .filter(piece -> !piece.isEmpty())
         .map(piece -> piece.getBytes(UTF_8))

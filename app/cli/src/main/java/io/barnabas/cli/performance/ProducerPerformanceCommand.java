@@ -73,8 +73,8 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
 
   @Option(
       names = "--payload-delimiter",
-      paramLabel = "TEXT",
-      description = "What separates them there; a new line if left out.")
+      paramLabel = "REGEX",
+      description = "A regular expression for what separates them there; a new line if left out.")
   private String delimiter = "\\n";
 
   @Option(names = "--payload-monotonic", description = "Values that count up from 0.")
@@ -239,7 +239,7 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
     }
     return payloadFile == null
         ? Payloads.counting()
-        : Payloads.ofFile(payloadFile, delimiter.replace("\\n", "\n").replace("\\t", "\t"), random);
+        : Payloads.ofFile(payloadFile, delimiter, random);
   }
 
   private ClientProperties properties() {

@@ -100,7 +100,12 @@ final class TrialCheck {
         new MetadataRequest()
             .allowAutoTopicCreation(false)
             .topics(List.of(new MetadataRequest.MetadataRequestTopic().name(ledger.topic)));
-    return cluster.askAny(request, MetadataResponse.class).topics().stream()
+    MetadataResponse response = cluster.askAny(request, MetadataResponse.class);
+    // Kafka responds before it has loaded its metadata, and then knows neither brokers nor topics.
+    if (response.brokers().isEmpty()) {
+      throw new ClientException("the cluster lists no brokers yet");
+    }
+    return response.topics().stream()
         .anyMatch(it -> it.errorCode() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());
   }
 

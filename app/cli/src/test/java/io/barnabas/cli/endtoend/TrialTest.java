@@ -7,9 +7,15 @@ import io.barnabas.cli.producer.ConsoleProducerCommand;
 import io.barnabas.cli.topics.TopicsCommand;
 import io.barnabas.cli.trial.TrialCommand;
 import io.barnabas.client.ledger.LedgerValue;
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -98,5 +104,52 @@ class TrialTest {
         .extracting(ToolRun::err)
         .asString()
         .contains("were not checked");
+  }
+
+  /** Kafka responds like this until it has loaded its metadata. */
+  @Test
+  void aClusterThatListsNoBrokersHasLostNothing() throws Exception {
+    Path ledger =
+        Files.writeString(
+            folder.resolve("ledger"),
+            "topic=t\nrecord.size=50\npartitions=1\n0=0-5\nacknowledged=6");
+    try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+      Thread.startVirtualThread(() -> respondWithoutMetadata(server));
+      ToolRun run =
+          ToolRun.of(
+              TrialCommand::new,
+              "--bootstrap-server",
+              "127.0.0.1:" + server.getLocalPort(),
+              "--check",
+              ledger.toString());
+      assertThat(run.err()).contains("were not checked", "lists no brokers");
+      assertThat(run.exitCode()).isOne();
+    }
+  }
+
+  private static void respondWithoutMetadata(ServerSocket server) {
+    try (Socket client = server.accept()) {
+      DataInputStream in = new DataInputStream(client.getInputStream());
+      while (true) {
+        ByteBuffer request = ByteBuffer.wrap(in.readNBytes(in.readInt()));
+        // ApiVersions offers Metadata 4, which has no brokers and the unknown topic t.
+        byte[] body =
+            HexFormat.of()
+                .parseHex(
+                    request.getShort(0) == 18
+                        ? "000000000001000300040004"
+                        : "0000000000000000ffffffffffff0000000100030001740000000000");
+        client
+            .getOutputStream()
+            .write(
+                ByteBuffer.allocate(8 + body.length)
+                    .putInt(4 + body.length)
+                    .putInt(request.getInt(4))
+                    .put(body)
+                    .array());
+      }
+    } catch (IOException _) {
+      // The client has left.
+    }
   }
 }
