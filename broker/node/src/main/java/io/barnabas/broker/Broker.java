@@ -34,6 +34,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.observability.audit.AuditLog;
 import io.barnabas.observability.export.MetricsText;
 import io.barnabas.observability.http.ListenerAccess;
+import io.barnabas.observability.status.NodeAlerts;
 import io.barnabas.observability.status.ObservedBroker;
 import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.ApiKey;
@@ -157,7 +158,8 @@ public final class Broker {
     AccessControl access =
         AccessControl.ofBroker(config.authorizer(), member.image(), audit)
             .with(network.plugins(), network.plugins().authorizer());
-    BrokerParts parts = parts(config, member, access, listeners, coordination, network);
+    BrokerParts parts =
+        parts(config, member, access, listeners, coordination, network, controller.alerts());
     AtomicReference<Function<Shard, Transport>> toBrokers = new AtomicReference<>();
     BrokerMetrics metrics =
         new BrokerMetrics(
@@ -231,6 +233,7 @@ public final class Broker {
                 connection,
                 Principal.ANONYMOUS,
                 metrics.of(connection.shard()).ofAppendsOnly());
+    metrics.watch(controller.alerts());
     return new Views(
         new InnerView(
             config,
@@ -284,7 +287,8 @@ public final class Broker {
       AccessControl access,
       ListenerNames listeners,
       Coordination coordination,
-      Network network) {
+      Network network,
+      NodeAlerts alerts) {
     return new BrokerParts(
         config,
         member.image(),
@@ -301,7 +305,8 @@ public final class Broker {
             Stream.concat(
                     member.features().diskOutlooks().stream().flatMap(it -> it.finding().stream()),
                     network.findings().stream())
-                .toList());
+                .toList(),
+        alerts);
   }
 
   /** A start that fails late leaves the directories as a stop does. */

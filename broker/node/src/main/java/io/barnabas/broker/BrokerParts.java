@@ -22,6 +22,7 @@ import io.barnabas.environment.Transport;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.UndecidedRetention;
+import io.barnabas.observability.status.NodeAlerts;
 import io.barnabas.observability.status.TaskStatus;
 import io.barnabas.quorum.QuorumStore;
 import io.barnabas.replication.fetch.FetchSessions;
@@ -49,7 +50,8 @@ public record BrokerParts(
     LogDirChange logDirChange,
     Coordination coordination,
     Optional<ActiveController> leader,
-    Supplier<List<String>> otherFindings)
+    Supplier<List<String>> otherFindings,
+    NodeAlerts alerts)
     implements NodeParts {
   @Override
   public Optional<QuorumStore> quorum() {

@@ -47,6 +47,7 @@ final class ControllerApis {
                       /* isController= */ true,
                       Optional.empty(),
                       it.securityFindings(),
+                      it.alerts(),
                       new DescribeControllerHandler(
                           it.nodeId(),
                           it.quorum().orElseThrow().listenerName(),

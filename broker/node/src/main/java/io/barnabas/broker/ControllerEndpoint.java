@@ -31,6 +31,7 @@ import io.barnabas.metadata.session.BrokerSessions;
 import io.barnabas.metadata.session.LeaderBalance;
 import io.barnabas.metadata.session.TopicGrowth;
 import io.barnabas.observability.audit.AuditLog;
+import io.barnabas.observability.status.NodeAlerts;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Principal;
@@ -60,6 +61,7 @@ final class ControllerEndpoint implements ClusterMember.Door {
   private final StartControl control;
   private final AuditLog audit;
   private final OpenListeners listeners = new OpenListeners();
+  private final NodeAlerts alerts = new NodeAlerts();
   private final Map<Integer, ShardMetrics> metrics = new ConcurrentHashMap<>();
   private @Nullable LeaderBalance balance;
   private @Nullable Balancer balancer;
@@ -79,6 +81,11 @@ final class ControllerEndpoint implements ClusterMember.Door {
     this.network = network;
     this.hostName = hostName;
     this.audit = new AuditLog(home.clock()::wallMs);
+  }
+
+  /** Shared with the broker's listeners, which open later. */
+  NodeAlerts alerts() {
+    return alerts;
   }
 
   /** Counts the requests to the controller, to be used on that shard. */
@@ -167,7 +174,8 @@ final class ControllerEndpoint implements ClusterMember.Door {
                         .with(network.plugins(), network.plugins().authorizer()),
                     sessions,
                     quorum.store(),
-                    network::findings))
+                    network::findings,
+                    alerts))
             .with(refusing(quorum.olderNodes()), ProduceRule.NONE);
     Entrance entrance = new Entrance(config, image::get, network);
     Entrance.Service service =

@@ -8,6 +8,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.session.BrokerSessions;
 import io.barnabas.metadata.store.SharedStore;
+import io.barnabas.observability.status.NodeAlerts;
 import io.barnabas.quorum.QuorumStore;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,8 @@ record ControllerParts(
     AccessControl access,
     BrokerSessions sessions,
     SharedStore store,
-    Supplier<List<String>> securityFindings)
+    Supplier<List<String>> securityFindings,
+    NodeAlerts alerts)
     implements NodeParts {
   int nodeId() {
     return config.nodeId();

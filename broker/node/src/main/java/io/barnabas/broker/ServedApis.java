@@ -134,6 +134,7 @@ public final class ServedApis {
                       /* isController= */ false,
                       it.leader(),
                       it::findings,
+                      it.alerts(),
                       new DescribeClusterHandler(it.image(), it.listeners()))),
           broker(
               ApiKey.DESCRIBE_TOPIC_PARTITIONS,

@@ -16,6 +16,7 @@ final class KnownSettings {
       Set.of(
           """
           acks allow.auto.create.topics auto.commit.interval.ms auto.offset.reset batch.size
+          producer.create.topics
           bootstrap.controllers bootstrap.patience.ms bootstrap.resolve.timeout.ms
           bootstrap.servers buffer.memory buffer.memory.allocation.strategy check.crcs
           client.dns.lookup client.id client.rack compression.gzip.level compression.lz4.level

@@ -6,6 +6,7 @@ import io.barnabas.console.alert.Alert;
 import io.barnabas.console.alert.AlertView;
 import io.barnabas.console.alert.FoldedAlerts;
 import io.barnabas.console.alert.LagThreshold;
+import io.barnabas.console.alert.OtherNodes;
 import io.barnabas.console.alert.Silence;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.audit.AuditedRoutes;
@@ -18,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 
 /** The routes of the Alerts page. */
-record AlertRoutes(Watch watch) {
+record AlertRoutes(Watch watch, OtherNodes otherNodes) {
+  private static final long TIMEOUT_MS = 3_000;
+
   void addTo(Routes routes, AuditedRoutes changes) {
     routes.get("/api/alerts", this::alerts);
     changes.change(
@@ -53,7 +56,8 @@ record AlertRoutes(Watch watch) {
         done(request -> watch.removeChannel(request.numberIn("id"))));
   }
 
-  record Page(@JsonUnwrapped Watch.State state, List<FoldedAlerts.Fold> folded) {}
+  record Page(
+      @JsonUnwrapped Watch.State state, List<FoldedAlerts.Fold> folded, List<Alert> elsewhere) {}
 
   private Answer alerts(Request request) {
     AlertView view = watch.seenBy(request.permit());
@@ -72,6 +76,7 @@ record AlertRoutes(Watch watch) {
     if (!request.flag("fold")) {
       return Answer.json(all);
     }
+    OtherNodes.Told told = otherNodes.within(TIMEOUT_MS).join();
     FoldedAlerts alerts = FoldedAlerts.of(all.alerts(), view::trendOf);
     return Answer.json(
         new Page(
@@ -82,8 +87,9 @@ record AlertRoutes(Watch watch) {
                 all.silences(),
                 all.thresholds(),
                 all.recent(),
-                all.isCurrent()),
-            alerts.folded()));
+                all.isCurrent() && told.isComplete()),
+            alerts.folded(),
+            Sight.of(request).alerts(OtherNodes.besides(all.alerts(), told, request.permit()))));
   }
 
   private static String inWords(Silence silence) {

@@ -5,6 +5,7 @@ import io.barnabas.console.access.Sight;
 import io.barnabas.console.alert.Alert;
 import io.barnabas.console.alert.AlertView;
 import io.barnabas.console.alert.FoldedAlerts;
+import io.barnabas.console.alert.OtherNodes;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.Timely;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,7 @@ final class OverviewRoute implements Routes.Handler {
   private final Timely<List<GroupLag>> groups;
   private final Timely<RackGoal> racks;
   private final Watch watch;
+  private final OtherNodes otherNodes;
   private final TrafficHistory traffic;
 
   /** The number of partitions that span too few racks, and the topic of one of them. */
@@ -60,7 +63,9 @@ final class OverviewRoute implements Routes.Handler {
       Supplier<List<GroupLag>> groups,
       Supplier<RackGoal> racks,
       Watch watch,
+      OtherNodes otherNodes,
       TrafficHistory traffic) {
+    this.otherNodes = otherNodes;
     this.cluster = new Timely<>(cluster);
     this.groups = new Timely<>(groups);
     this.racks = new Timely<>(racks);
@@ -74,6 +79,7 @@ final class OverviewRoute implements Routes.Handler {
     long timeoutMs = isFirst ? FIRST_TIMEOUT_MS : TIMEOUT_MS;
     CompletableFuture<Optional<List<GroupLag>>> reading = groups.within(timeoutMs);
     CompletableFuture<Optional<RackGoal>> goal = racks.within(timeoutMs);
+    CompletableFuture<OtherNodes.Told> told = otherNodes.within(timeoutMs);
     Sight sight = Sight.of(request);
     Optional<ClusterState> state = cluster.within(timeoutMs).join().map(sight::cluster);
     Optional<List<GroupLag>> lags = reading.join().map(sight::groups);
@@ -84,13 +90,15 @@ final class OverviewRoute implements Routes.Handler {
         request.flag("fold")
             ? FoldedAlerts.of(problems, view::trendOf)
             : new FoldedAlerts(problems, List.of());
+    List<Alert> elsewhere =
+        sight.alerts(OtherNodes.besides(problems, told.join(), request.permit()));
     Overview overview =
         Overview.of(
             state.orElse(NOTHING),
             lags.orElse(List.of()),
-            alerts.single(),
+            Stream.concat(alerts.single().stream(), elsewhere.stream()).toList(),
             traffic,
-            Status.of(health, state, lags));
+            Status.of(health, state, lags, told.join().isComplete()));
     return Answer.json(
         new Page(overview, misplaced(state.orElse(NOTHING), goal.join()), alerts.folded()));
   }

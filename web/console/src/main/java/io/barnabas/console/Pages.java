@@ -9,6 +9,7 @@ import io.barnabas.console.access.ConnectedAccount;
 import io.barnabas.console.access.Permissions;
 import io.barnabas.console.access.Sight;
 import io.barnabas.console.access.UserRoutes;
+import io.barnabas.console.alert.OtherNodes;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.audit.AuditSink;
 import io.barnabas.console.audit.AuditedRoutes;
@@ -42,6 +43,7 @@ import io.barnabas.observability.status.AuditEvent;
 import io.barnabas.observability.status.ClusterHealth;
 import io.barnabas.observability.status.ObservedBroker;
 import io.barnabas.observability.status.ObservedCluster;
+import io.barnabas.observability.status.ObservedNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,6 +93,7 @@ final class Pages {
   Routes routes(Optional<ConnectAddress> connect, Optional<ShownRegistry> registry) {
     Routes routes = new Routes();
     AuditedRoutes changes = new AuditedRoutes(routes, audit);
+    OtherNodes otherNodes = new OtherNodes(observed, clients);
 
     routes.get(
         "/api/overview",
@@ -99,6 +102,7 @@ final class Pages {
             groups::all,
             () -> clients.ask(it -> new Racks(it).goal()),
             watch,
+            otherNodes,
             traffic));
     var features = new FeaturesRoute(clients, observed, registry.isPresent(), connect.isPresent());
     routes.get("/api/features", features);
@@ -109,7 +113,9 @@ final class Pages {
     routes.get("/api/matches", this::matches);
     new MessageRoutes(clients, schemas).addTo(routes, changes);
     routes.get("/api/sql", this::sql);
-    new OperationRoutes(clients, cluster).addTo(routes, changes);
+    new OperationRoutes(
+            clients, cluster, observed instanceof ObservedNode node && node.hasDynamicQuorum())
+        .addTo(routes, changes);
     new QueueRoutes(clients).addTo(routes, changes);
     routes.get("/api/mirrors", new MirrorsRoute(clients));
     new ConnectRoutes(connect).addTo(routes, changes);
@@ -118,7 +124,7 @@ final class Pages {
     subjects.addChangesTo(changes);
     routes.get("/api/audit", this::audit);
     groups.addTo(routes, changes);
-    new AlertRoutes(watch).addTo(routes, changes);
+    new AlertRoutes(watch, otherNodes).addTo(routes, changes);
     var connected =
         new ConnectedAccount(
             () ->

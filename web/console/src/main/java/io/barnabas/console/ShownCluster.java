@@ -1,5 +1,6 @@
 package io.barnabas.console;
 
+import io.barnabas.client.metadata.TopicView;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.audit.AuditSink;
 import io.barnabas.console.cluster.Clients;
@@ -15,6 +16,7 @@ import io.barnabas.observability.status.AuditEvent;
 import io.barnabas.observability.status.ConsoleHost;
 import io.barnabas.observability.status.ObservedCluster;
 import io.barnabas.observability.status.ObservedNode;
+import io.barnabas.protocol.primitive.Uuid;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,10 +121,18 @@ final class ShownCluster implements AutoCloseable {
                   clients,
                   traffic,
                   watch,
-                  new Schemas(schemas, registry))
+                  new Schemas(schemas, registry, this::idOf))
               .routes(connect, registry);
     }
     return routes;
+  }
+
+  private Optional<String> idOf(String topic) {
+    return Optional.ofNullable(
+            clients.ask(it -> it.describeTopics(List.of(topic), false)).topic(topic))
+        .map(TopicView::id)
+        .filter(id -> !id.equals(Uuid.ZERO))
+        .map(Uuid::toString);
   }
 
   @Override

@@ -377,6 +377,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /** May be called from any thread. */
+  boolean isReceiving() {
+    return !channel.isInputShutdown();
+  }
+
+  /** May be called from any thread. */
   boolean isOpen() {
     return channel.isOpen();
   }

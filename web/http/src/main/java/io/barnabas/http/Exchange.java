@@ -150,6 +150,17 @@ public final class Exchange {
     return body;
   }
 
+  /** The request body, without a limit on its total time while the client keeps sending. */
+  public InputStream upload() {
+    body.renewPatienceWithProgress();
+    return body;
+  }
+
+  /** False once the client has closed its side of the connection, as an aborted request does. */
+  public boolean isAwaited() {
+    return connection.isReceiving();
+  }
+
   /** False once the client has reset the connection, so that the handler can skip its work. */
   public boolean isOpen() {
     return connection.isOpen();

@@ -20,7 +20,9 @@ final class RequestBody extends InputStream {
 
   private final Queue<ByteBuffer> pieces = new ArrayDeque<>(2);
   private final Runnable demand;
+  private final long maxPatienceNs;
   private long patienceNs;
+  private long earnedNsPerByte;
   private int queuedBytes;
   private boolean isComplete;
   private boolean isBroken;
@@ -32,7 +34,8 @@ final class RequestBody extends InputStream {
    * @param demand called when the reader has consumed all queued bytes
    */
   RequestBody(Duration patience, Runnable demand) {
-    this.patienceNs = patience.toNanos();
+    this.maxPatienceNs = patience.toNanos();
+    this.patienceNs = maxPatienceNs;
     this.demand = demand;
   }
 
@@ -46,6 +49,11 @@ final class RequestBody extends InputStream {
     hasDemanded = false;
     notifyAll();
     return queuedBytes < AHEAD_BYTES;
+  }
+
+  /** Lets a body of any size arrive, at a rate of at least 16 KB a second. */
+  synchronized void renewPatienceWithProgress() {
+    earnedNsPerByte = TimeUnit.SECONDS.toNanos(1) / AHEAD_BYTES;
   }
 
   /** Signals that no more data will arrive. */
@@ -80,6 +88,7 @@ final class RequestBody extends InputStream {
     ByteBuffer piece = pieces.element();
     int count = Math.min(length, piece.remaining());
     piece.get(into, offset, count);
+    patienceNs = Math.min(maxPatienceNs, patienceNs + count * earnedNsPerByte);
     if (!piece.hasRemaining()) {
       queuedBytes -= pieces.remove().capacity() + PIECE_BYTES;
     }

@@ -170,4 +170,36 @@ class AvroSchemaTest {
             record("R", Objects.toString(reader, "")), record("R", Objects.toString(writer, ""))),
         reason);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          bytes | decimal, 2       | bytes  | decimal, 4       | false
+          bytes | decimal, 2       | bytes  | big-decimal      | false
+          bytes | decimal, 2       | string | none             | false
+          long  | timestamp-millis | long   | timestamp-micros | false
+          int   | time-millis      | long   | time-micros      | false
+          int   | date             | long   | timestamp-millis | false
+          bytes | decimal, 2       | bytes  | decimal, 2       | true
+          long  | none             | long   | timestamp-millis | true
+          long  | timestamp-millis | long   | none             | true
+          """)
+  void anotherScaleOrUnitIsIncompatible(
+      String oldType, String oldLogical, String newType, String newLogical, boolean isCompatible)
+      throws Exception {
+    String field =
+        "{'type':'record','name':'R','fields':[{'name':'f','type':['null',{'type':'%s','precision':%d,'logicalType':'%s'}]}]}";
+    ParsedSchema writer =
+        avro.parse(
+            field.formatted(oldType, 9, oldLogical).replaceFirst(", (\\d)'", "','scale':$1"));
+    ParsedSchema reader =
+        avro.parse(
+            field.formatted(newType, 12, newLogical).replaceFirst(", (\\d)'", "','scale':$1"));
+    assertThat(reader.whyCannotRead(writer))
+        .hasSize(isCompatible ? 0 : 1)
+        .allMatch(it -> it.contains("R.f"));
+  }
 }

@@ -31,6 +31,7 @@ import io.barnabas.metadata.controller.RestoredTopic;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.token.TokenOffice;
 import io.barnabas.observability.export.MetricsText;
+import io.barnabas.observability.status.NodeAlerts;
 import io.barnabas.observability.status.SyncTimes;
 import io.barnabas.observability.status.TaskStatus;
 import io.barnabas.plugin.ExternalAuthorizer.Audit;
@@ -353,7 +354,7 @@ public final class ApiPermissions {
   private static boolean describeCluster(
       DescribeClusterRequest request, AuthorizationPrefetch ask) {
     if (TaskStatus.nodeAskedIn(request).isPresent()) {
-      return ask.cluster();
+      return NodeAlerts.areAskedIn(request) ? ask.cluster(TO_ACT_AS_BROKER) : ask.cluster();
     }
     if (request.includeClusterAuthorizedOperations() && ask.cluster(TO_SEE_CLUSTER)) {
       ask.verdicts().askAllOperations(CLUSTER, CLUSTER_NAME);

@@ -23,6 +23,7 @@ import io.barnabas.observability.status.ConsoleMemory;
 import io.barnabas.observability.status.DiskOutlook;
 import io.barnabas.observability.status.DiskUsage;
 import io.barnabas.observability.status.MirrorLinkMetrics;
+import io.barnabas.observability.status.NodeAlerts;
 import io.barnabas.observability.status.ObservedBroker;
 import io.barnabas.observability.status.ObservedNode;
 import io.barnabas.observability.status.PartitionFaults;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** The broker as the console sees it: asked inside the process, and the others over the network. */
@@ -198,6 +200,29 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   @Override
   public int controllers() {
     return image.get().controllers().size();
+  }
+
+  @Override
+  public boolean hasDynamicQuorum() {
+    return config.cluster().isQuorum() && !config.cluster().hasFixedVoters();
+  }
+
+  @Override
+  public Set<Integer> otherNodes() {
+    ClusterImage now = image.get();
+    Set<Integer> nodes = new TreeSet<>(now.controllers().keySet());
+    now.brokers()
+        .forEach(
+            (id, it) -> {
+              var _ = it.isFenced() ? nodes.remove(id) : nodes.add(id);
+            });
+    nodes.remove(nodeId());
+    return nodes;
+  }
+
+  @Override
+  public NodeAlerts alerts() {
+    return metrics.alerts();
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.barnabas.environment.Stages;
 import io.barnabas.network.ProcessResources;
 import io.barnabas.observability.BuildInfo;
 import io.barnabas.observability.status.ConsoleMemory;
+import io.barnabas.observability.status.NodeAlerts;
 import io.barnabas.observability.status.NodeFacts;
 import io.barnabas.observability.status.TaskStatus;
 import io.barnabas.protocol.ErrorCode;
@@ -39,6 +40,7 @@ public record TaskStatusHandler(
     boolean isController,
     Optional<ActiveController> controllers,
     Supplier<List<String>> findings,
+    NodeAlerts alerts,
     ApiHandler<DescribeClusterRequest> others)
     implements ApiHandler<DescribeClusterRequest> {
   private static final int TIMEOUT_MS = 5_000;
@@ -46,13 +48,16 @@ public record TaskStatusHandler(
   @Override
   public void handle(Call<DescribeClusterRequest> call) {
     OptionalInt asked = TaskStatus.nodeAskedIn(call.request());
-    Operation needed = isController ? TO_ACT_AS_BROKER : TO_SEE_CLUSTER;
+    boolean wantsAlerts = NodeAlerts.areAskedIn(call.request());
+    Operation needed = isController || wantsAlerts ? TO_ACT_AS_BROKER : TO_SEE_CLUSTER;
     if (asked.isEmpty()) {
       others.handle(call);
     } else if (!call.rights().allowOnCluster(needed)) {
       call.answer(
           refusal(
               ErrorCode.CLUSTER_AUTHORIZATION_FAILED, "it needs " + needed + " on the cluster"));
+    } else if (asked.getAsInt() == nodeId && wantsAlerts) {
+      call.answer(alerts.response());
     } else if (asked.getAsInt() == nodeId) {
       var facts =
           new NodeFacts(
@@ -78,7 +83,10 @@ public record TaskStatusHandler(
             address.get(),
             ChannelSettings.of("doctor"));
     // Kafka's controller treats this as an ordinary DescribeCluster.
-    DescribeClusterRequest request = TaskStatus.request(controller).endpointType((byte) 2);
+    DescribeClusterRequest request =
+        new DescribeClusterRequest()
+            .unknownTaggedFields(call.request().unknownTaggedFields())
+            .endpointType((byte) 2);
     Stages.whenDone(
         channel.ask(request, request.highestVersion(), DescribeClusterResponse.class, TIMEOUT_MS),
         (response, failure) -> {

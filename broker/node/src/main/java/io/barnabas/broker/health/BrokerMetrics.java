@@ -31,6 +31,7 @@ import io.barnabas.observability.status.BrokerFigures;
 import io.barnabas.observability.status.BrokerTraffic;
 import io.barnabas.observability.status.ClusterFigures;
 import io.barnabas.observability.status.GroupCount;
+import io.barnabas.observability.status.NodeAlerts;
 import io.barnabas.observability.status.NodeMetrics;
 import io.barnabas.observability.status.ReplicaFigures;
 import io.barnabas.observability.status.ShareFigures;
@@ -64,6 +65,7 @@ public final class BrokerMetrics {
 
   private final BrokerConfig config;
   private final int nodeId;
+  private volatile NodeAlerts alerts = new NodeAlerts();
   private volatile boolean isController;
   private final ClusterMember member;
   private final HostedCoordinators<GroupCoordinator> groups;
@@ -130,6 +132,14 @@ public final class BrokerMetrics {
   /** In the whole cluster, since this node started. Any thread. */
   public long uncleanElections() {
     return events.uncleanElections();
+  }
+
+  public void watch(NodeAlerts ofConsole) {
+    alerts = ofConsole;
+  }
+
+  public NodeAlerts alerts() {
+    return alerts;
   }
 
   public void watch(Certificates ofListeners) {

@@ -43,6 +43,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.store.LocalMetadataStore;
 import io.barnabas.observability.audit.AuditLog;
 import io.barnabas.observability.status.AuditEvent;
+import io.barnabas.observability.status.NodeAlerts;
 import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
@@ -117,7 +118,8 @@ final class TestBroker {
                 (_, _) -> CompletableFuture.completedStage(Map.of()),
                 coordination(config, partitions),
                 Optional.empty(),
-                List::of));
+                List::of,
+                new NodeAlerts()));
     await(controller::open);
     register(ID, "localhost");
     LISTENERS.keySet().forEach(this::listen);

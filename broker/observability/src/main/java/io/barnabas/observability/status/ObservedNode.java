@@ -12,6 +12,14 @@ public interface ObservedNode {
   /** How many controllers have registered; none with ZooKeeper. */
   int controllers();
 
+  /** Whether the quorum's voters are in its log, and not in {@code controller.quorum.voters}. */
+  boolean hasDynamicQuorum();
+
+  /** The other brokers that are not fenced, and the other registered controllers. */
+  Set<Integer> otherNodes();
+
+  NodeAlerts alerts();
+
   /** False for a dedicated controller, which serves no clients. */
   boolean isBroker();
 

@@ -94,7 +94,9 @@ public final class Producer<K, V> implements AutoCloseable {
     }
     ClientLoop loop = cluster.loop();
     int maxAgeMs = settings.number("metadata.max.age.ms", 300_000);
-    Topics topics = new Topics(loop.shard(), cluster.brokers(), cluster.retries(), true, maxAgeMs);
+    boolean creates = settings.flag("producer.create.topics", true);
+    Topics topics =
+        new Topics(loop.shard(), cluster.brokers(), cluster.retries(), creates, maxAgeMs);
     BatchProducer batches =
         new BatchProducer(
             loop.shard(),

@@ -46,6 +46,10 @@ class BackupPageTest {
         browser.click("Backup");
         browser.type("url", "s3://shop");
         browser.see("remote.backup.enable=true");
+        browser.retype("url", "/mnt/my backups");
+        browser.see("remote.storage.url=file:///mnt/my%20backups");
+        browser.retype("url", "backups");
+        browser.see("or the absolute path of a folder");
         browser.keep("backup-empty.png");
         browser.open("about:blank");
       }
@@ -60,7 +64,10 @@ class BackupPageTest {
         browser.see("Z --rehearse");
         browser.see(GAP);
         browser.keep("backup.png");
+        browser.clickOn("//input[@name = 'dynamic']");
+        browser.see("--standalone");
         browser.click("Older");
+        browser.see("Z --allow-gaps --rehearse");
         browser.await("//button[. = 'Older'][@disabled]");
         assertThat(browser.run("return document.querySelector('[type=datetime-local]').value"))
             .isNotEmpty();

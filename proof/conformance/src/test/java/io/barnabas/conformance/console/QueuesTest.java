@@ -137,7 +137,7 @@ class QueuesTest {
 
       awaitShown(
           "counted",
-          "'lag':4,'deliveries':{'inFlight':1,'retrying':1,'archiving':1,'isBlocked':true}");
+          "'lag':4,'startOffset':0,'deliveries':{'inFlight':1,'retrying':1,'archiving':1,'isBlocked':true}");
       assertThat(shown("counted")).contains("'members':1", "'topic':'dlq.counted','exists':false");
     }
   }
@@ -152,7 +152,7 @@ class QueuesTest {
     send(clients, "dlq.pointed", "copied", origin("pointed", "pointed", "0"));
     try (var member = clients.member(Map.of())) {
       handle(member, 1, _ -> REJECT);
-      awaitShown("pointed", "'unsent':5");
+      awaitShown("pointed", "'unsent':4");
       assertThat(resend("pointed", "pointed", "pointed")).contains("is not the dead-letter topic");
       assertThat(resend("pointed", "dlq.pointed", "dlq.pointed")).contains("not all topics of");
 
@@ -165,6 +165,8 @@ class QueuesTest {
     }
     assertThat(resend("pointed", "dlq.pointed", "pointed")).contains("'sent':0,'skipped':0");
     assertThat(shown("pointed")).contains("'unsent':0");
+    assertThat(api.get("/api/groups") + api.get("/api/overview"))
+        .doesNotContain("dead-letters-resent");
     assertThat(api.get("/api/audit"))
         .contains("send the dead letters of share group pointed again");
   }

@@ -146,8 +146,8 @@ class SendWithSchemaTest {
   }
 
   @Test
-  void textIsSentAmongNumbersAndToANewTopic() {
-    String messages = "/api/topics/numbers/messages";
+  void textIsSentAmongNumbers() {
+    String messages = create("numbers");
     assertThat(send(messages, "\\u0000\\u0000\\u0001abcde")).contains("done");
     assertThat(send(messages, "x")).contains("done");
   }

@@ -199,7 +199,8 @@ public record Permissions(AuditSink audit) {
           "GET /validation",
           "POST /formats" ->
           on(READ, TOPIC, topic);
-      case "POST /messages", "POST /import", "DELETE /scheduled" -> on(WRITE, TOPIC, topic);
+      case "POST /messages", "POST /import", "GET /import", "DELETE /import", "DELETE /scheduled" ->
+          on(WRITE, TOPIC, topic);
       case "POST /messages/resend" ->
           Stream.concat(on(READ, TOPIC, topic), on(WRITE, TOPIC, topic));
       case "POST /messages/copy" ->

@@ -1,5 +1,6 @@
 package io.barnabas.console.alert;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.function.Predicate;
 
 /**
@@ -13,6 +14,7 @@ import java.util.function.Predicate;
  * @param isSilent whether nothing is posted about it
  * @param isCritical whether clients or data are affected now
  */
+@JsonIgnoreProperties(ignoreUnknown = true)
 public record Alert(
     String name,
     String kind,
@@ -22,6 +24,18 @@ public record Alert(
     boolean isSilent,
     String chineseText,
     boolean isCritical) {
+
+  Alert ofNode(int id) {
+    return new Alert(
+        name,
+        kind,
+        about,
+        "Node " + id + ": " + text,
+        sinceMs,
+        isSilent,
+        "节点 " + id + "：" + chineseText,
+        isCritical);
+  }
 
   /** An alert's text without the transactional id at its end, unless the visitor may see that. */
   public static String withTransactionIf(Predicate<String> isSeen, String text) {

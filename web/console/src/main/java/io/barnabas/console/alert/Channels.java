@@ -39,6 +39,10 @@ final class Channels {
   synchronized void add(Channel channel) throws IOException {
     channel.check();
     reload();
+    if (outbox.channels().stream()
+        .anyMatch(it -> it.kind() == channel.kind() && it.url().equals(channel.url()))) {
+      return;
+    }
     if (outbox.channels().size() >= MAX_CHANNELS) {
       throw new BadRequestException(
           "there are " + MAX_CHANNELS + " channels already, which is the limit; remove one first");

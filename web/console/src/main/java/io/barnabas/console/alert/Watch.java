@@ -155,6 +155,9 @@ public final class Watch implements AutoCloseable {
       alerting.report(List.of(new Finding(Kind.CLUSTER_UNREACHABLE, "", 0, 0, reason)), _ -> false);
     } finally {
       firstCheck.complete(true);
+      if (cluster instanceof ObservedNode node && !node.isStandalone()) {
+        OtherNodes.publish(node, problems());
+      }
     }
   }
 

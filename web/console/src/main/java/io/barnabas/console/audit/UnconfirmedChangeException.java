@@ -10,6 +10,15 @@ public final class UnconfirmedChangeException extends ClientException {
   private static final long serialVersionUID = 1;
 
   public UnconfirmedChangeException(String failure) {
-    super(failure.replaceFirst("\\.$", "") + ADVICE);
+    this(failure.replaceFirst("\\.$", ""), ADVICE);
+  }
+
+  private UnconfirmedChangeException(String failure, String advice) {
+    super(failure + advice);
+  }
+
+  /** For a change that has ended halfway, and says how far it came. */
+  public static UnconfirmedChangeException ofPart(String outcome) {
+    return new UnconfirmedChangeException(outcome, "");
   }
 }

@@ -25,6 +25,11 @@ import org.jspecify.annotations.Nullable;
  * read starts from the last completed result, and never waits for another read.
  */
 public final class LagTracker {
+  /**
+   * Ends the id of a group that only records which dead letters were resent. It has no consumer.
+   */
+  public static final String RESENT_SUFFIX = ".dead-letters-resent";
+
   private final InstantSource clock;
   private final IdleBackoff backoff;
   private volatile Reading last = new Reading(CommittedGroups.NONE, LogPositions.NONE);
@@ -106,7 +111,10 @@ public final class LagTracker {
     last = now;
     long nowMs = clock.millis();
     List<GroupLag> lags =
-        groups.stream().map(group -> lagOf(group, now.positions(), nowMs)).toList();
+        groups.stream()
+            .filter(group -> !group.id().endsWith(RESENT_SUFFIX))
+            .map(group -> lagOf(group, now.positions(), nowMs))
+            .toList();
     kept =
         new Kept(
             lags,

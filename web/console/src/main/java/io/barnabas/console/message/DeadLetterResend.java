@@ -14,6 +14,7 @@ import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.RecordMetadata;
+import io.barnabas.console.group.LagTracker;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.record.RecordHeader;
@@ -81,15 +82,18 @@ public final class DeadLetterResend {
   }
 
   private String progressGroup() {
-    return group + ".dead-letters-resent";
+    return group + LagTracker.RESENT_SUFFIX;
   }
 
-  /**
-   * The number of unprocessed offsets, including the dead letters of other groups that share the
-   * topic.
-   */
-  public long unsent() {
-    return sizeOf(rests());
+  /** The group's own dead letters that were not resent yet; other groups may share the topic. */
+  public DeadLetterCounts.Count unsent(DeadLetterCounts counts) {
+    DeadLetterCounts.Count sum = new DeadLetterCounts.Count(0, true);
+    for (Rest rest : rests()) {
+      sum =
+          sum.plus(
+              counts.of(cluster, topic.id(), rest.partition, group, rest.from, rest.end, startNs));
+    }
+    return sum;
   }
 
   private static long sizeOf(List<Rest> rests) {

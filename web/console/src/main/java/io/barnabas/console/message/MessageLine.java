@@ -89,9 +89,7 @@ record MessageLine(
     return new MessageLine(null, offset, time, key, value, headers);
   }
 
-  MessageLine timed(ImportTimes times, long nowMs) {
-    return time == null || time < 0
-        ? this
-        : new MessageLine(partition, offset, times.of(time, nowMs), key, value, headers);
+  MessageLine withoutTime() {
+    return new MessageLine(partition, offset, null, key, value, headers);
   }
 }

@@ -4,8 +4,6 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.produce.Partitioner;
 import io.barnabas.client.produce.ProducerRecord;
-import io.barnabas.config.acl.Operation;
-import io.barnabas.config.acl.ResourceType;
 import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.cluster.ScheduleTargets;
@@ -76,8 +74,7 @@ public final class MessageRoutes {
         "/api/topics/{topic}/scheduled/{partition}/{offset}",
         "cancel scheduled message {partition}/{offset} of {topic}",
         request -> done(it -> ScheduledMessages.cancel(it, request)));
-    changes.change(
-        "POST", "/api/topics/{topic}/import", "import messages into {topic}", this::importFile);
+    new ImportRoutes(clients, schemas.folder()).addTo(routes, changes);
     changes.change("POST", messages, "send a message to {topic}", this::send);
     changes.change(
         "POST", one + "/copy", "copy message {partition}/{offset} of {topic}", this::copy);
@@ -94,7 +91,7 @@ public final class MessageRoutes {
     String formats = "/api/topics/{topic}/formats";
     routes.get(
         formats,
-        request -> Answer.json(schemas.formats().saved(request.name("topic"), request.user())));
+        request -> Answer.json(schemas.savedFormats(request.name("topic"), request.user())));
     changes.change(
         "POST", formats, "choose the key and value formats of {topic}", this::saveFormats);
   }
@@ -168,19 +165,19 @@ public final class MessageRoutes {
   }
 
   private Answer saveFormats(Request request) throws IOException {
-    schemas.formats().save(clients.ask(it -> it.topic(request.name("topic"))).name(), request);
+    schemas.saveFormats(clients.ask(it -> it.topic(request.name("topic"))).name(), request);
     return Answer.done();
   }
 
   private Answer export(Request request) {
-    TopicOffsets offsets = clients.ask(client -> Transfer.plan(client, request));
+    Decoding decoding = decoding(request);
+    Export export = clients.ask(client -> Export.of(client, request, decoding));
     boolean onlyPending =
         !request.flag("all") && !consumedFrom(request).equals(request.name("topic"));
     if (onlyPending) {
-      clients.run(client -> PendingExport.requirePossible(client, offsets));
+      clients.run(client -> PendingExport.requirePossible(client, export.offsets()));
     }
     boolean isCsv = Csv.isWanted(request);
-    Decoding decoding = decoding(request);
     return Answer.export(
         request.name("topic") + (onlyPending ? "-pending" : "") + (isCsv ? ".csv" : ".jsonl"),
         out -> {
@@ -190,20 +187,8 @@ public final class MessageRoutes {
                   : record -> Transfer.writeLine(record, decoding, out);
           clients.run(
               client ->
-                  Transfer.export(
-                      client, offsets, onlyPending ? new PendingExport(client, sink) : sink));
+                  export.writeTo(client, onlyPending ? new PendingExport(client, sink) : sink));
         });
-  }
-
-  private Answer importFile(Request request) throws IOException {
-    return Answer.json(
-        clients.ask(
-            client -> {
-              String topic = target(client, request, request.name("topic"));
-              ImportTimes times = ImportTimes.chosen(request.text("times"), client, topic);
-              return Transfer.importFrom(
-                  client, topic, request.body().array(), times, Partitioning.of(request));
-            }));
   }
 
   private Answer send(Request request) throws IOException {
@@ -213,7 +198,7 @@ public final class MessageRoutes {
     refuseMisfitAmongNumbers(request, "value", draft.value(), ConsumerRecord::value);
     return done(
         client ->
-            Sending.send(client, target(client, request, request.name("topic")), draft, encoding));
+            Sending.send(client, client.topic(request.name("topic")).name(), draft, encoding));
   }
 
   /**
@@ -267,14 +252,7 @@ public final class MessageRoutes {
 
   private Answer copy(Request request) {
     String target = request.body(String.class);
-    return done(client -> Transfer.copy(client, request, target(client, request, target)));
-  }
-
-  /** Writing to a topic that is not there would create it, with the rights of the node. */
-  private static String target(Cluster client, Request request, String topic) {
-    return request.permit().allows(Operation.CREATE, ResourceType.TOPIC, topic)
-        ? topic
-        : client.topic(topic).name();
+    return done(client -> Transfer.copy(client, request, client.topic(target).name()));
   }
 
   private Answer done(Consumer<Cluster> change) {

@@ -1,10 +1,8 @@
 package io.barnabas.console.message;
 
 import io.barnabas.client.Cluster;
-import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Request;
-import java.util.List;
 
 /** Decides whether copied and imported messages keep their partitions. */
 enum Partitioning {
@@ -33,8 +31,6 @@ enum Partitioning {
     if (this == BY_KEY || highest <= 0) {
       return this != BY_KEY;
     }
-    // Auto-creates the topic, as a producer would.
-    ClusterView _ = cluster.describeTopics(List.of(topic), true);
     int count = cluster.topic(topic).partitions().size();
     if (highest >= count && this == KEEP) {
       throw new BadRequestException(

@@ -5,7 +5,6 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.schema.Decoding;
 import io.barnabas.observability.topics.ScheduleStatus;
-import io.barnabas.protocol.schedule.ScheduleHeaders;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -23,8 +22,7 @@ final class PendingSearch implements TopicScan.Visitor {
 
   private final long startNs = System.nanoTime();
   private final Cluster cluster;
-  private final SearchText inKey;
-  private final TextMatcher inId;
+  private final SearchText text;
   private final long fromMs;
   private final List<ScheduledMessages.Place> found;
 
@@ -42,8 +40,7 @@ final class PendingSearch implements TopicScan.Visitor {
     this.cluster = cluster;
     this.fromMs = fromMs;
     this.found = found;
-    inKey = new SearchText(decoding, "key", text);
-    inId = new TextMatcher(text);
+    this.text = new SearchText(decoding, SearchText.KEY_OR_SCHEDULE_ID, text);
   }
 
   /** Returns whether all matches can be listed. */
@@ -61,9 +58,7 @@ final class PendingSearch implements TopicScan.Visitor {
 
   @Override
   public void visit(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
-    if (inKey.isIn(record)
-        || record.headers().stream()
-            .anyMatch(it -> it.key().equals(ScheduleHeaders.ID) && inId.isIn(it.value()))) {
+    if (text.isIn(record)) {
       matches.computeIfAbsent(record.partition(), _ -> new ArrayList<>()).add(record.offset());
     }
   }

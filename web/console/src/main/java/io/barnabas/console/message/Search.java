@@ -80,8 +80,7 @@ public final class Search implements TopicScan.Visitor {
       Decoding decoding, Cluster cluster, Request request, Set<Integer> first, EventStream events)
       throws IOException {
     int only = Math.clamp(request.number("partition", -1), -1, Integer.MAX_VALUE);
-    Optional<ScanRange> started =
-        startedAt(request.text("from"), Math.max(0, request.number("at", 0)));
+    Optional<ScanRange> started = start(request);
     ScanRange range = started.orElse(ScanRange.ALL);
     TopicScan.run(
         cluster,
@@ -100,7 +99,10 @@ public final class Search implements TopicScan.Visitor {
             started.isPresent()));
   }
 
-  private static Optional<ScanRange> startedAt(String from, long at) {
+  /** Empty if the request names no start position. */
+  static Optional<ScanRange> start(Request request) {
+    String from = request.text("from");
+    long at = Math.max(0, request.number("at", 0));
     return switch (from) {
       case "", "newest" -> Optional.empty();
       case "oldest" -> Optional.of(ScanRange.ALL);

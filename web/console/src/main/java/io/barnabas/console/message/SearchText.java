@@ -11,6 +11,7 @@ import io.barnabas.console.schema.Undecoded;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
 import io.barnabas.console.web.JsonPath;
+import io.barnabas.protocol.schedule.ScheduleHeaders;
 import io.barnabas.record.RecordHeader;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
@@ -33,6 +34,7 @@ public final class SearchText {
       Pattern.compile("-?\\d{1,50}(\\.\\d{1,50})?([eE][+-]?\\d{1,4})?");
 
   static final String EXACT_KEY = "exactKey";
+  static final String KEY_OR_SCHEDULE_ID = "keyOrScheduleId";
 
   /** Bytes as the pages and CSV files show them. A short run of digits is more likely a number. */
   private static final Pattern HEX = Pattern.compile("0[xX].+|\\p{XDigit}{2} .+|\\p{XDigit}{8,}");
@@ -72,6 +74,12 @@ public final class SearchText {
                   isInHeaders(wanted, it.headers()) || isInKey(wanted, it) || isInValue(wanted, it);
           case "key" -> it -> isInKey(wanted, it);
           case EXACT_KEY -> ofExactKey();
+          case KEY_OR_SCHEDULE_ID ->
+              it ->
+                  isInKey(wanted, it)
+                      || it.headers().stream()
+                          .anyMatch(
+                              id -> id.key().equals(ScheduleHeaders.ID) && wanted.isIn(id.value()));
           case "value" -> it -> isInValue(wanted, it);
           case "header" -> it -> isInHeaders(wanted, it.headers());
           case "field" -> ofField(text);

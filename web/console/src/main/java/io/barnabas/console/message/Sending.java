@@ -36,7 +36,11 @@ public final class Sending {
               "max.request.size",
               Integer.toString(ConsoleMemory.MESSAGE_BYTES),
               "linger.ms",
-              "0"));
+              "0",
+              "max.block.ms",
+              "15000",
+              "producer.create.topics",
+              "false"));
 
   private Sending() {}
 
@@ -75,7 +79,22 @@ public final class Sending {
   }
 
   /** What replaces a key or value; null for none. */
-  record Edit(@Nullable String text) {}
+  record Edit(@Nullable String text) {
+    private @Nullable ByteBuffer encode(
+        ConsumerRecord<ByteBuffer, ByteBuffer> original,
+        boolean isKey,
+        Encoding encoding,
+        List<RecordHeader> headers) {
+      Optional<ByteBuffer> alike =
+          Optional.ofNullable(text).flatMap(it -> encoding.like(original, isKey, it));
+      if (alike.isPresent()) {
+        return alike.get();
+      }
+      return isKey
+          ? encodeOrNull(text, encoding::key, Framed.KEY_HEADER, headers)
+          : encodeOrNull(text, encoding::value, Framed.VALUE_HEADER, headers);
+    }
+  }
 
   /** What differs when a message is sent again. A part that is null keeps its bytes. */
   record Edits(
@@ -116,11 +135,11 @@ public final class Sending {
     ByteBuffer key =
         edits.key() == null
             ? original.key()
-            : encodeOrNull(edits.key().text(), encoding::key, Framed.KEY_HEADER, headers);
+            : edits.key().encode(original, true, encoding, headers);
     ByteBuffer value =
         edits.value() == null
             ? original.value()
-            : encodeOrNull(edits.value().text(), encoding::value, Framed.VALUE_HEADER, headers);
+            : edits.value().encode(original, false, encoding, headers);
     Integer partition = edits.partition();
     if (partition == null && edits.key() == null) {
       partition = original.partition().partition();

@@ -10,13 +10,15 @@ record BackupPage(
     BackupStatus.Summary summary,
     List<BackupStatus.Point> points,
     Some<String> gaps,
-    Some<String> troubles) {
+    Some<String> troubles,
+    boolean hasDynamicQuorum) {
   private static final int MAX_LINES = 50;
   private static final BackupStatus NO_BUCKET =
       new BackupStatus(
           new BackupStatus.Summary(-1, 0, -1, -1, -1), List.of(), List.of(), List.of());
 
-  static BackupPage of(Optional<BackupStatus> told, boolean isForAdministrator) {
+  static BackupPage of(
+      Optional<BackupStatus> told, boolean isForAdministrator, boolean hasDynamicQuorum) {
     BackupStatus status = told.orElse(NO_BUCKET);
     // Only administrators see these lines, which may name any topic.
     int lines = isForAdministrator ? MAX_LINES : 0;
@@ -24,6 +26,7 @@ record BackupPage(
         status.summary(),
         status.points(),
         Some.of(status.gaps(), lines),
-        Some.of(status.troubles(), lines));
+        Some.of(status.troubles(), lines),
+        hasDynamicQuorum);
   }
 }

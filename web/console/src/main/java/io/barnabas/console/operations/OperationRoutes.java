@@ -29,10 +29,12 @@ public final class OperationRoutes {
   private static final int KEPT_MS = 1_000;
 
   private final Clients clients;
+  private final boolean hasDynamicQuorum;
   private final Recent<ClusterState> cluster;
   private final Recent<QuorumPage> quorum;
 
-  public OperationRoutes(Clients clients, Recent<ClusterState> cluster) {
+  public OperationRoutes(Clients clients, Recent<ClusterState> cluster, boolean hasDynamicQuorum) {
+    this.hasDynamicQuorum = hasDynamicQuorum;
     this.clients = clients;
     this.cluster = cluster;
     this.quorum = new Recent<>(KEPT_MS, () -> clients.ask(QuorumPage::of));
@@ -105,7 +107,8 @@ public final class OperationRoutes {
     return Answer.json(
         BackupPage.of(
             clients.ask(client -> BackupStatus.ask(client, untilMs)),
-            request.permit().isOfAdministrator()));
+            request.permit().isOfAdministrator(),
+            hasDynamicQuorum));
   }
 
   private Answer acls(Request request) {

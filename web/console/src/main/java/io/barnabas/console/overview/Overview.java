@@ -79,7 +79,7 @@ public record Overview(
                 .filter(group -> group.lag() > 0)
                 .map(group -> new Behind(group.id(), group.lag(), group.lagMs()))
                 .toList(),
-            Comparator.comparingLong(Behind::lagMs).thenComparingLong(Behind::lag)),
+            Comparator.comparingLong(Behind::lag).thenComparingLong(Behind::lagMs)),
         status);
   }
 

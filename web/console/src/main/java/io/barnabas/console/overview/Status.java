@@ -23,14 +23,16 @@ public record Status(
     TOPICS,
     LOG_DIRECTORIES,
     GROUPS,
-    LAG
+    LAG,
+    NODES
   }
 
   /** An argument is empty if its data could not be read in time. */
   public static Status of(
       Optional<ClusterHealth> health,
       Optional<ClusterState> cluster,
-      Optional<List<GroupLag>> groups) {
+      Optional<List<GroupLag>> groups,
+      boolean knowsAllAlerts) {
     Quorum quorum = health.map(ClusterHealth::quorum).orElse(Quorum.UNKNOWN);
     List<Part> unknown = new ArrayList<>();
     if (quorum == Quorum.UNKNOWN) {
@@ -47,6 +49,9 @@ public record Status(
         .flatMap(group -> group.partitions().stream())
         .anyMatch(partition -> partition.end() < 0)) {
       unknown.add(Part.LAG);
+    }
+    if (!knowsAllAlerts) {
+      unknown.add(Part.NODES);
     }
     return new Status(
         quorum,

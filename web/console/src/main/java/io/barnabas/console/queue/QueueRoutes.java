@@ -7,6 +7,7 @@ import io.barnabas.config.acl.ResourceType;
 import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.cluster.Recent;
+import io.barnabas.console.message.DeadLetterCounts;
 import io.barnabas.console.message.DeadLetterResend;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
@@ -25,6 +26,7 @@ public final class QueueRoutes {
   private static final int PARTITIONS_IN_LIST = 10;
 
   private final Clients clients;
+  private final DeadLetterCounts counts = new DeadLetterCounts();
   private final Recent<Queues> queues;
 
   /** Allows one resend at a time, because concurrent resends would send the same dead letters. */
@@ -46,7 +48,8 @@ public final class QueueRoutes {
 
   public QueueRoutes(Clients clients) {
     this.clients = clients;
-    this.queues = new Recent<>(KEPT_MS, () -> clients.ask(it -> new ShareGroupReader(it).all()));
+    this.queues =
+        new Recent<>(KEPT_MS, () -> clients.ask(it -> new ShareGroupReader(it, counts).all()));
   }
 
   public void addTo(Routes routes, AuditedRoutes changes) {
@@ -62,7 +65,7 @@ public final class QueueRoutes {
   private Answer list(Request request) {
     return Answer.json(
         new Paging(request).isWanted()
-            ? clients.ask(it -> cards(new ShareGroupReader(it), request))
+            ? clients.ask(it -> cards(new ShareGroupReader(it, counts), request))
             : queues.get().seenWith(request.permit()));
   }
 
@@ -92,7 +95,7 @@ public final class QueueRoutes {
     Queues.Queue queue =
         Queues.seenWith(
             request.permit(),
-            clients.ask(it -> new ShareGroupReader(it).read(request.name("group"))));
+            clients.ask(it -> new ShareGroupReader(it, counts).read(request.name("group"))));
     return Answer.json(
         Queues.Card.of(
             queue,
@@ -117,8 +120,8 @@ public final class QueueRoutes {
     }
   }
 
-  private static DeadLetterResend.Result resend(Cluster cluster, String group, Resend wish) {
-    Queues.Queue queue = new ShareGroupReader(cluster).read(group);
+  private DeadLetterResend.Result resend(Cluster cluster, String group, Resend wish) {
+    Queues.Queue queue = new ShareGroupReader(cluster, counts).read(group);
     Queues.DeadLetters dead = queue.deadLetters();
     Set<String> targets = Set.copyOf(wish.to());
     if (dead == null || !dead.topic().equals(wish.from())) {

@@ -39,16 +39,23 @@ record Queues(List<Queue> queues, List<String> unread) {
    * One share partition.
    *
    * @param lag the number of unfinished offsets, or -1 if unknown
+   * @param startOffset the oldest unfinished offset
    * @param deliveries null unless the leader is a Barnabas broker that responds
    */
-  record Partition(String topic, int partition, long lag, @Nullable ShareDeliveries deliveries) {}
+  record Partition(
+      String topic,
+      int partition,
+      long lag,
+      long startOffset,
+      @Nullable ShareDeliveries deliveries) {}
 
   /**
    * A group's dead-letter topic.
    *
-   * @param unsent the number of offsets not yet resent, or -1 if unknown
+   * @param unsent the group's dead letters that were not resent, or -1 if unknown
+   * @param isComplete false while they are still being counted
    */
-  record DeadLetters(String topic, boolean exists, long unsent) {}
+  record DeadLetters(String topic, boolean exists, long unsent, boolean isComplete) {}
 
   /** A share group with one page of its partitions. */
   record Card(

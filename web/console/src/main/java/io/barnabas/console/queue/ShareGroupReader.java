@@ -11,7 +11,9 @@ import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.TopicView;
+import io.barnabas.console.message.DeadLetterCounts;
 import io.barnabas.console.message.DeadLetterResend;
+import io.barnabas.console.web.BadRequestException;
 import io.barnabas.observability.group.GroupLag;
 import io.barnabas.observability.group.PartitionLag;
 import io.barnabas.observability.status.ShareDeliveries;
@@ -51,6 +53,7 @@ public final class ShareGroupReader {
   private static final RawTaggedField OF_CONSOLE = TaggedFields.empty(ShareDeliveries.TAG);
 
   private final Cluster cluster;
+  private final DeadLetterCounts counts;
 
   /**
    * Leaders that failed to respond and are now skipped, so that each costs one timeout rather than
@@ -59,6 +62,11 @@ public final class ShareGroupReader {
   private final Set<Integer> silentLeaders = new HashSet<>();
 
   public ShareGroupReader(Cluster cluster) {
+    this(cluster, new DeadLetterCounts());
+  }
+
+  ShareGroupReader(Cluster cluster, DeadLetterCounts counts) {
+    this.counts = counts;
     this.cluster = cluster;
     cluster.refresh();
   }
@@ -188,6 +196,7 @@ public final class ShareGroupReader {
                     at.topic(),
                     at.partition(),
                     state.errorCode() == 0 ? state.lag() : UNKNOWN,
+                    state.startOffset(),
                     deliveries.get(at))));
     return partitions;
   }
@@ -278,13 +287,13 @@ public final class ShareGroupReader {
     }
     TopicView topic = cluster.describeTopics(List.of(name), false).topic(name);
     if (topic == null || topic.partitions().isEmpty()) {
-      return new Queues.DeadLetters(name, false, 0);
+      return new Queues.DeadLetters(name, false, 0, true);
     }
     try {
-      return new Queues.DeadLetters(
-          name, true, new DeadLetterResend(cluster, group, topic).unsent());
-    } catch (ClientException _) {
-      return new Queues.DeadLetters(name, true, UNKNOWN);
+      DeadLetterCounts.Count unsent = new DeadLetterResend(cluster, group, topic).unsent(counts);
+      return new Queues.DeadLetters(name, true, unsent.letters(), unsent.isComplete());
+    } catch (ClientException | BadRequestException _) {
+      return new Queues.DeadLetters(name, true, UNKNOWN, true);
     }
   }
 }

@@ -1,15 +1,8 @@
 package io.barnabas.console.registry;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.barnabas.console.web.BadRequestException;
-import io.barnabas.console.web.Json;
-import io.barnabas.observability.status.ConsoleMemory;
 import io.barnabas.observability.status.Permit;
 import io.barnabas.schema.SchemaCatalog;
-import io.barnabas.schema.encode.EncodingBudget;
 import io.barnabas.schema.encode.EncodingException;
 import io.barnabas.schema.encode.PayloadEncoder;
 import io.barnabas.schema.limit.InvalidSchemaException;
@@ -38,12 +31,11 @@ public record SubjectEncoder(ShownRegistry registry, Permit permit) {
           catalog
               .version(target, versions.getLast())
               .orElseThrow(() -> new IOException("its latest version was just deleted"));
-      byte[] encoded = encode(new PayloadEncoder(catalog.parse(latest.text())), text);
+      byte[] encoded =
+          TypedValue.encode(text, new PayloadEncoder(catalog.parse(latest.text()))::encode);
       return Optional.of(ByteBuffer.wrap(PayloadEncoder.framed(latest.id(), encoded)));
     } catch (EncodingException e) {
-      throw new BadRequestException(
-          "nothing was sent: the text does not fit the schema of %s: %s"
-              .formatted(subject, e.getMessage()));
+      throw TypedValue.misfit("the schema of " + subject, e);
     } catch (IOException | InvalidSchemaException e) {
       throw new BadRequestException(
           "nothing was sent: the schema of %s can't be read: %s. Plain text needs none"
@@ -68,27 +60,5 @@ public record SubjectEncoder(ShownRegistry registry, Permit permit) {
       throw new BadRequestException("the subject " + subject + " needs DESCRIBE on its topic");
     }
     return subject;
-  }
-
-  /** Accepts a string without quotes, even if it looks like a number. */
-  private static byte[] encode(PayloadEncoder encoder, String text) throws EncodingException {
-    JsonNode json;
-    try {
-      json = Json.read(text.getBytes(UTF_8), JsonNode.class);
-    } catch (BadRequestException _) {
-      if (text.strip().startsWith("{") || text.strip().startsWith("[")) {
-        throw new BadRequestException("nothing was sent: the text is not valid JSON");
-      }
-      json = TextNode.valueOf(text);
-    }
-    try {
-      return encoder.encode(json, new EncodingBudget(ConsoleMemory.MESSAGE_BYTES));
-    } catch (EncodingException e) {
-      if (!json.isNumber() && !json.isBoolean()) {
-        throw e;
-      }
-      return encoder.encode(
-          TextNode.valueOf(text), new EncodingBudget(ConsoleMemory.MESSAGE_BYTES));
-    }
   }
 }

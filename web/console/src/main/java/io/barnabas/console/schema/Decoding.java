@@ -2,13 +2,18 @@ package io.barnabas.console.schema;
 
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.registry.SchemaLookups;
+import io.barnabas.console.registry.TypedValue;
 import io.barnabas.record.RecordHeader;
 import io.barnabas.schema.decode.Framed;
+import io.barnabas.schema.decode.SchemaId;
+import io.barnabas.schema.limit.ValueTooLargeException;
+import io.barnabas.schema.value.Framing;
 import io.barnabas.schema.value.ValueDecoder;
-import io.barnabas.schema.value.ValueTooLargeException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -102,6 +107,31 @@ public final class Decoding {
           ? new Decoded.TooLarge(reason)
           : new Decoded.Misfit(reason);
     }
+  }
+
+  /** What encodes a key or value as the record's own was; empty unless a schema decodes that. */
+  Optional<TypedValue.Encoder> encoderLike(
+      ConsumerRecord<ByteBuffer, ByteBuffer> record, boolean ofKey) {
+    ByteBuffer payload = ofKey ? record.key() : record.value();
+    if (payload == null
+        || !(ofKey ? formats.key() : formats.value()).usesSchemas()
+        || !((ofKey ? key(record) : value(record)) instanceof Decoded.AsJson decoded)) {
+      return Optional.empty();
+    }
+    if (!decoded.isById()) {
+      return Optional.of(
+          (value, budget) -> Objects.requireNonNull(ofTopic).replace(payload, value, budget));
+    }
+    ByteBuffer header = last(record.headers(), ofKey ? Framed.KEY_HEADER : Framed.VALUE_HEADER);
+    Framed framed = Framed.of(payload, header).orElseThrow();
+    SchemaId id = framed.id().under(record.topic() + (ofKey ? "-key" : "-value"));
+    return Objects.requireNonNull(ofKey ? ofKeys : ofValues).find(id)
+            instanceof SchemaLookups.Found found
+        ? Optional.of(
+            (value, budget) ->
+                Framing.replace(
+                    payload, framed.body(), found.decoder().replace(framed, value, budget)))
+        : Optional.empty();
   }
 
   /** Whether the key or value seems to have a schema id, even if that schema is unknown. */

@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.registry.SubjectEncoder;
+import io.barnabas.console.registry.TypedValue;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.schema.encode.EncodingException;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Optional;
@@ -52,6 +55,38 @@ public record Encoding(
               .formatted(topic, schemaFile, topic));
     }
     return encoded.or(() -> asText(false));
+  }
+
+  /**
+   * Encodes an edit with the schema that the original was shown by, and keeps the original's schema
+   * id. Empty if the edit is to be encoded like a new key or value.
+   */
+  public Optional<ByteBuffer> like(
+      ConsumerRecord<ByteBuffer, ByteBuffer> original, boolean isKey, String text) {
+    Optional<TypedValue.Encoder> own = decoding.encoderLike(original, isKey);
+    try {
+      return own.isEmpty()
+          ? Optional.empty()
+          : Optional.of(ByteBuffer.wrap(TypedValue.encode(text, own.get())));
+    } catch (EncodingException e) {
+      if (fitsLatest(isKey, text, e)) {
+        return Optional.empty();
+      }
+      throw TypedValue.misfit("the original's schema", e);
+    } catch (IOException e) {
+      throw new BadRequestException("nothing was sent: " + e.getMessage());
+    }
+  }
+
+  /** An edit with a field that the original's schema lacks is meant for the latest one. */
+  private boolean fitsLatest(boolean isKey, String text, EncodingException misfit) {
+    try {
+      return encoder
+          .flatMap(it -> it.encode(topic + (isKey ? "-key" : "-value"), text))
+          .isPresent();
+    } catch (BadRequestException _) {
+      return String.valueOf(misfit.getMessage()).startsWith("not a field");
+    }
   }
 
   private ByteBuffer inFormat(PayloadFormat format, String text, boolean isKey) {

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Remembers the formats that each user chose for a topic. If the user may alter the topic's
  * configs, the choice also becomes the default for other users. Thread-safe.
  */
-public final class SavedFormats {
+final class SavedFormats {
   private static final Logger log = LoggerFactory.getLogger(SavedFormats.class);
 
   /** Beyond this, the oldest choices are forgotten. */
@@ -27,6 +29,7 @@ public final class SavedFormats {
 
   private final Path file;
   private List<Choice> choices = List.of();
+  private Set<String> topics = Set.of();
 
   record Choice(String topic, String user, Formats formats) {}
 
@@ -34,7 +37,7 @@ public final class SavedFormats {
     this.file = file;
     try {
       if (Files.exists(file)) {
-        choices = List.of(Json.read(Files.readAllBytes(file), Choice[].class));
+        use(List.of(Json.read(Files.readAllBytes(file), Choice[].class)));
       }
     } catch (IOException | BadRequestException e) {
       log.warn(
@@ -48,12 +51,12 @@ public final class SavedFormats {
    * Saved formats apply only with {@code formats=saved}, so that a choice made in the browser does
    * not change the API's responses to scripts.
    */
-  public Formats of(String topic, Request request) {
+  Formats of(String topic, Request request) {
     return (request.text("formats").equals("saved") ? saved(topic, request.user()) : Formats.AUTO)
         .overriddenBy(request);
   }
 
-  public synchronized Formats saved(String topic, String user) {
+  synchronized Formats saved(String topic, String user) {
     return Stream.of(user, EVERYBODY)
         .flatMap(
             who -> choices.stream().filter(it -> topic.equals(it.topic()) && who.equals(it.user())))
@@ -63,7 +66,7 @@ public final class SavedFormats {
   }
 
   /** Saves the formats in the request's body. */
-  public synchronized void save(String topic, Request request) throws IOException {
+  synchronized void save(String topic, Request request) throws IOException {
     Formats formats = request.body(Formats.class);
     List<String> users =
         request.permit().allows(Operation.ALTER_CONFIGS, ResourceType.TOPIC, topic)
@@ -76,7 +79,24 @@ public final class SavedFormats {
                     .filter(it -> !(topic.equals(it.topic()) && users.contains(it.user()))))
             .limit(MAX_CHOICES)
             .toList();
+    store(changed);
+  }
+
+  synchronized boolean has(String topic) {
+    return topics.contains(topic);
+  }
+
+  synchronized void forget(String topic) throws IOException {
+    store(choices.stream().filter(it -> !topic.equals(it.topic())).toList());
+  }
+
+  private void store(List<Choice> changed) throws IOException {
     Schemas.replace(file, changed);
-    choices = changed;
+    use(changed);
+  }
+
+  private void use(List<Choice> all) {
+    choices = all;
+    topics = all.stream().map(Choice::topic).collect(Collectors.toSet());
   }
 }

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +35,21 @@ import org.jspecify.annotations.Nullable;
 public final class Schemas {
   private final Path file;
   private final SavedFormats formats;
+  private final TopicIds ids;
+  private final Function<String, Optional<String>> idOf;
   private final Optional<ShownRegistry> registry;
   private final Map<String, ValueDecoder> decoders = new ConcurrentHashMap<>();
   private @Nullable Map<String, TopicSchema> schemas;
 
-  public Schemas(Path file, Optional<ShownRegistry> registry) {
+  /**
+   * Uses the choices that are kept in a file.
+   *
+   * @param idOf gives a topic's id; empty if there is no such topic, or it has no id
+   */
+  public Schemas(
+      Path file, Optional<ShownRegistry> registry, Function<String, Optional<String>> idOf) {
+    this.idOf = idOf;
+    this.ids = new TopicIds(Path.of(file + ".ids"));
     this.file = file;
     this.registry = registry;
     this.formats = new SavedFormats(Path.of(file + ".formats"));
@@ -136,12 +147,43 @@ public final class Schemas {
     return known;
   }
 
+  /** The console's folder. */
+  public Path folder() {
+    return Objects.requireNonNull(file.toAbsolutePath().getParent());
+  }
+
   /** What is in the file. */
   record Kept(Map<String, TopicSchema> topics) {}
 
+  /** Forgets the schema and the formats that were chosen for an earlier topic of this name. */
+  private void forgetIfRecreated(String topic) {
+    try {
+      Optional<String> id =
+          schemaOf(topic) != null || formats.has(topic) ? idOf.apply(topic) : Optional.empty();
+      if (id.isPresent()) {
+        forgetUnless(topic, id.get());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private synchronized void forgetUnless(String topic, String id) throws IOException {
+    if (ids.isOther(topic, id)) {
+      store(topic, null);
+      formats.forget(topic);
+    }
+    ids.put(topic, id, it -> Objects.requireNonNull(schemas).containsKey(it) || formats.has(it));
+  }
+
+  private synchronized @Nullable TopicSchema schemaOf(String topic) throws IOException {
+    return schemas().get(topic);
+  }
+
   /** The name of the schema's file, empty if the topic has none. */
-  public synchronized String nameOf(String topic) throws IOException {
-    TopicSchema schema = schemas().get(topic);
+  public String nameOf(String topic) throws IOException {
+    forgetIfRecreated(topic);
+    TopicSchema schema = schemaOf(topic);
     return schema == null ? "" : schema.file();
   }
 
@@ -171,8 +213,28 @@ public final class Schemas {
         recent);
   }
 
-  public SavedFormats formats() {
-    return formats;
+  public Formats savedFormats(String topic, String user) {
+    forgetIfRecreated(topic);
+    return formats.saved(topic, user);
+  }
+
+  public void saveFormats(String topic, Request request) throws IOException {
+    changing(topic, () -> formats.save(topic, request));
+  }
+
+  private interface Change {
+    void make() throws IOException;
+  }
+
+  private void changing(String topic, Change change) throws IOException {
+    Optional<String> id = idOf.apply(topic);
+    synchronized (this) {
+      var _ = schemas();
+      if (id.isPresent()) {
+        forgetUnless(topic, id.get());
+      }
+      change.make();
+    }
   }
 
   /** As {@link #decoding}, in the formats that the request chooses. */
@@ -182,6 +244,7 @@ public final class Schemas {
 
   /** What reads the keys and values of a topic for one request. */
   public Decoding decoding(String topic, Permit permit) {
+    forgetIfRecreated(topic);
     return registry
         .map(it -> new Decoding(of(topic), it.lookups(permit), it.lookups(permit), Formats.AUTO))
         .orElseGet(() -> Decoding.by(of(topic)));
@@ -193,7 +256,11 @@ public final class Schemas {
    * @param schema null for none
    * @throws BadRequestException if it can't be used
    */
-  public synchronized void set(String topic, @Nullable TopicSchema schema) throws IOException {
+  public void set(String topic, @Nullable TopicSchema schema) throws IOException {
+    changing(topic, () -> store(topic, schema));
+  }
+
+  private void store(String topic, @Nullable TopicSchema schema) throws IOException {
     Map<String, TopicSchema> changed = new TreeMap<>(schemas());
     decoders.remove(topic);
     if (schema == null) {

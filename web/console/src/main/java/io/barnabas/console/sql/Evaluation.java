@@ -2,6 +2,7 @@ package io.barnabas.console.sql;
 
 import io.barnabas.console.sql.Expression.Operator;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +22,8 @@ final class Evaluation {
       case Expression.Literal(Object value) -> value;
       case Expression.Comparison(Operator operator, Expression left, Expression right) ->
           compare(operator, beside(right, left, row), beside(left, right, row), row);
-      case Expression.TimeAsText(Expression time, ZoneId zone, boolean hasMillis) ->
-          of(time, row) instanceof Long timeMs ? TimeText.format(timeMs, zone, hasMillis) : null;
+      case Expression.TimeAsText(Expression time, ZoneId zone, ChronoUnit unit) ->
+          of(time, row) instanceof Long timeMs ? TimeText.format(timeMs, zone, unit) : null;
       case Expression.In(Expression value, List<Expression> values) -> isIn(value, values, row);
       case Expression.Like(Expression value, String pattern) -> {
         Object text = of(value, row);
@@ -57,11 +58,11 @@ final class Evaluation {
     if (left == null || right == null) {
       return null;
     }
+    if (operator == Operator.EQUAL || operator == Operator.NOT_EQUAL) {
+      return Values.areEqual(left, right) == (operator == Operator.EQUAL);
+    }
     Integer order = Values.compare(left, right);
     if (order == null) {
-      if (operator == Operator.EQUAL || operator == Operator.NOT_EQUAL) {
-        return operator == Operator.NOT_EQUAL;
-      }
       row.caveats().note(QueryWarnings.Kind.NOT_A_NUMBER);
       return null;
     }

@@ -2,6 +2,7 @@ package io.barnabas.console.sql;
 
 import io.barnabas.console.web.JsonPath;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +35,8 @@ sealed interface Expression
    */
   record Field(Column document, JsonPath path, boolean isOfEach) implements Expression {}
 
-  /** A time as people write it, for a pattern to be held against. */
-  record TimeAsText(Expression time, ZoneId zone, boolean hasMillis) implements Expression {}
+  /** A time as people write it, cut to a unit. */
+  record TimeAsText(Expression time, ZoneId zone, ChronoUnit unit) implements Expression {}
 
   /** The first header of that name. */
   record Header(String name) implements Expression {}

@@ -10,17 +10,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Understands conditions and values; what binds less comes first. */
-record ExpressionParser(Cursor cursor, ZoneId zone, List<Query.Item> aliases) {
+record ExpressionParser(Cursor cursor, ZoneId zone, List<Query.Item> aliases, boolean isDateADay) {
   /**
    * @param zone of times that name none
    */
   ExpressionParser(Cursor cursor, ZoneId zone) {
-    this(cursor, zone, List.of());
+    this(cursor, zone, List.of(), false);
   }
 
   /** One that knows the result's columns by their names too. */
   ExpressionParser withAliases(List<Query.Item> items) {
-    return new ExpressionParser(cursor, zone, items);
+    return new ExpressionParser(cursor, zone, items, isDateADay);
+  }
+
+  /** One for which {@code date} is a message's day, as in groups, or else its time. */
+  ExpressionParser withDays(boolean hasDays) {
+    return new ExpressionParser(cursor, zone, aliases, hasDays);
   }
 
   /** A condition that chooses rows: what can't be true or false would choose none. */
@@ -79,7 +84,11 @@ record ExpressionParser(Cursor cursor, ZoneId zone, List<Query.Item> aliases) {
     }
     boolean isNot = cursor.takeIf("not");
     if (cursor.takeIf("in")) {
-      return notIf(isNot, isDate(first, left) ? dates() : new Expression.In(left, values(left)));
+      return notIf(
+          isNot,
+          (left.isTime() || left instanceof Expression.TimeAsText)
+              ? times(first, left)
+              : new Expression.In(left, values()));
     }
     if (cursor.takeIf("like")) {
       String pattern = cursor.expect(Token.Kind.TEXT, "a pattern in single quotes").text();
@@ -100,16 +109,20 @@ record ExpressionParser(Cursor cursor, ZoneId zone, List<Query.Item> aliases) {
 
   private Expression compared(Token first, Expression left, Operator operator) {
     Token second = cursor.peek();
-    if (isDate(first, left) && second.kind() == Token.Kind.TEXT) {
-      return TimeText.compared(operator, cursor.take(), zone);
+    if (left.isTime() && second.kind() == Token.Kind.TEXT) {
+      return TimeText.compared(left, isDate(first, left), operator, cursor.take(), zone);
     }
-    Expression right = comparedWith(left);
-    if (isDate(second, right) && first.kind() == Token.Kind.TEXT) {
-      return TimeText.compared(operator.mirrored(), first, zone);
+    if (left instanceof Expression.TimeAsText span
+        && (second.kind() == Token.Kind.TEXT || second.kind() == Token.Kind.NUMBER)) {
+      return TimeText.compared(span, operator, cursor.take());
     }
-    boolean isTimeText = right.isTime() && first.kind() == Token.Kind.TEXT;
-    return new Expression.Comparison(
-        operator, isTimeText ? new Expression.Literal(TimeText.parse(first, zone)) : left, right);
+    Expression right = value();
+    if (right instanceof Expression.TimeAsText span && left instanceof Expression.Literal) {
+      return TimeText.compared(span, operator.mirrored(), first);
+    }
+    return right.isTime() && first.kind() == Token.Kind.TEXT
+        ? TimeText.compared(right, isDate(second, right), operator.mirrored(), first, zone)
+        : new Expression.Comparison(operator, left, right);
   }
 
   /** Kafka Eagle's name for the time. It equals the day or second that it lies in. */
@@ -117,14 +130,11 @@ record ExpressionParser(Cursor cursor, ZoneId zone, List<Query.Item> aliases) {
     return value == Column.TIME && first.text().equalsIgnoreCase("date");
   }
 
-  private Expression dates() {
+  private Expression times(Token first, Expression time) {
     List<Expression> spans = new ArrayList<>();
     cursor.expect("(");
     do {
-      spans.add(
-          cursor.peek().kind() == Token.Kind.TEXT
-              ? TimeText.compared(Operator.EQUAL, cursor.take(), zone)
-              : new Expression.Comparison(Operator.EQUAL, Column.TIME, value()));
+      spans.add(compared(first, time, Operator.EQUAL));
     } while (cursor.takeIf(","));
     cursor.expect(")");
     return new Expression.In(new Expression.Literal(true), spans);
@@ -153,22 +163,14 @@ record ExpressionParser(Cursor cursor, ZoneId zone, List<Query.Item> aliases) {
     return operator;
   }
 
-  private List<Expression> values(Expression left) {
+  private List<Expression> values() {
     List<Expression> values = new ArrayList<>();
     cursor.expect("(");
     do {
-      values.add(comparedWith(left));
+      values.add(value());
     } while (cursor.takeIf(","));
     cursor.expect(")");
     return values;
-  }
-
-  /** A text that is compared with a time is one too. */
-  private Expression comparedWith(Expression left) {
-    Token first = cursor.peek();
-    return left.isTime() && first.kind() == Token.Kind.TEXT
-        ? new Expression.Literal(TimeText.parse(cursor.take(), zone))
-        : value();
   }
 
   Expression value() {
@@ -216,13 +218,18 @@ record ExpressionParser(Cursor cursor, ZoneId zone, List<Query.Item> aliases) {
         return alias.value();
       }
     }
+    Expression span =
+        TimeText.column(isDateADay && name.equalsIgnoreCase("date") ? "day" : name, zone);
+    if (span != null) {
+      return span;
+    }
     int dot = name.indexOf('.');
     Column column = Column.named(dot < 0 ? name : name.substring(0, dot));
     if (column == null) {
       throw new BrokenQueryException(
           "there is no column "
               + name
-              + ": there are partition, offset, time, key, value and headers; a text is written"
+              + ": there are partition, offset, time, day, hour, minute, key, value and headers; a text is written"
               + " in 'single quotes'",
           token.at());
     }

@@ -2,6 +2,7 @@ package io.barnabas.console.sql;
 
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.JsonPath;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
 /** Parses a function call whose name has just been read. */
@@ -15,6 +16,7 @@ record Functions(Cursor cursor, ExpressionParser expressions) {
           case "header" ->
               new Expression.Header(
                   cursor.expect(Token.Kind.TEXT, "a name in single quotes").text());
+          case "date" -> day();
           case "count" ->
               cursor.takeIf("*")
                   ? new Expression.Aggregate(Expression.Function.COUNT, null, false)
@@ -27,7 +29,7 @@ record Functions(Cursor cursor, ExpressionParser expressions) {
               throw new BrokenQueryException(
                   "there is no function "
                       + name.text()
-                      + ": there are json, jsons, header, count, sum, avg, min and max",
+                      + ": there are json, jsons, header, date, count, sum, avg, min and max",
                   name.at());
         };
     cursor.expect(")");
@@ -37,11 +39,20 @@ record Functions(Cursor cursor, ExpressionParser expressions) {
   private Expression aggregate(Expression.Function function) {
     boolean isDistinct = cursor.takeIf("distinct");
     int at = cursor.peek().at();
-    Expression value = expressions.value();
+    Expression value = expressions.withDays(isDistinct).value();
     if (value.hasAggregate()) {
       throw new BrokenQueryException("aggregate functions can't be nested", at);
     }
     return new Expression.Aggregate(function, value, isDistinct);
+  }
+
+  private Expression day() {
+    int at = cursor.peek().at();
+    Expression time = expressions.withDays(false).value();
+    if (!time.isTime()) {
+      throw new BrokenQueryException("date takes the column time", at);
+    }
+    return new Expression.TimeAsText(time, expressions.zone(), ChronoUnit.DAYS);
   }
 
   private Expression json() {

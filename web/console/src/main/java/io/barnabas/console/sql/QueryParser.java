@@ -5,6 +5,7 @@ import io.barnabas.console.sql.Query.Order;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +20,18 @@ final class QueryParser {
 
   private QueryParser(String text, ZoneId zone) {
     this.text = text;
-    this.cursor = new Cursor(Token.all(text));
-    this.expressions = new ExpressionParser(cursor, zone);
+    List<Token> tokens = Token.all(text);
+    this.cursor = new Cursor(tokens);
+    this.expressions = new ExpressionParser(cursor, zone).withDays(isGrouped(tokens));
+  }
+
+  /** Must be known before the selected columns are read. */
+  private static boolean isGrouped(List<Token> tokens) {
+    return IntStream.range(1, tokens.size())
+        .anyMatch(
+            i ->
+                (tokens.get(i - 1).is("group") && tokens.get(i).is("by"))
+                    || (tokens.get(i - 1).is("select") && tokens.get(i).is("distinct")));
   }
 
   /**
@@ -40,7 +51,7 @@ final class QueryParser {
     List<Item> items = items();
     cursor.expect("from");
     String topic = topic();
-    Expression where = cursor.takeIf("where") ? expressions.filter() : null;
+    Expression where = cursor.takeIf("where") ? expressions.withDays(false).filter() : null;
     if (where != null && where.hasAggregate()) {
       throw new BrokenQueryException(
           "where looks at single messages, and can't count; use having", itemsAt);

@@ -3,11 +3,15 @@ package io.barnabas.console.sql;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Compares values: numbers by their size, also where one of them is written as a text. */
+/** Compares values: numbers by their size, also where they are written as texts. */
 final class Values {
-  /** Any two values, so that there is an order: unknown, truth values, numbers, texts. */
+  /**
+   * Any two values, so that there is an order: unknown, truth values, the empty text, numbers,
+   * texts.
+   */
   static final Comparator<@Nullable Object> ORDER = Comparator.nullsFirst(Values::order);
 
   private static final int LONG_DIGITS = 19;
@@ -15,28 +19,47 @@ final class Values {
   /** An exponent can stand for a billion zeros. */
   private static final int MAX_ZEROS = 40;
 
+  private static final Pattern NUMBER = Pattern.compile("[+-]?[\\d.]++([eE][+-]?\\d++)?");
+
   private Values() {}
 
   private static int order(Object left, Object right) {
-    int byKind = Integer.compare(rank(left), rank(right));
-    return byKind != 0 ? byKind : Objects.requireNonNull(compare(left, right));
+    if (left instanceof Long a && right instanceof Long b) {
+      return a.compareTo(b);
+    }
+    BigDecimal a = number(left);
+    BigDecimal b = number(right);
+    int byKind = Integer.compare(rank(left, a), rank(right, b));
+    if (byKind != 0) {
+      return byKind;
+    }
+    return a != null && b != null ? a.compareTo(b) : left.toString().compareTo(right.toString());
   }
 
-  private static int rank(Object value) {
-    return value instanceof Boolean ? 0 : value instanceof Number ? 1 : 2;
+  private static int rank(Object value, @Nullable BigDecimal number) {
+    return value instanceof Boolean ? 0 : value.equals("") ? 1 : number != null ? 2 : 3;
   }
 
-  /** Null if only one of them is a number. */
+  /** Two texts are equal only letter by letter, so that '007' is not '7'. */
+  static boolean areEqual(Object left, Object right) {
+    return (left instanceof Number || right instanceof Number)
+        ? Objects.equals(compare(left, right), 0)
+        : left.toString().equals(right.toString());
+  }
+
+  /** Null if one is a number, and the other does not hold one. */
   static @Nullable Integer compare(Object left, Object right) {
     if (left instanceof Long a && right instanceof Long b) {
       return a.compareTo(b);
     }
-    if (left instanceof Number || right instanceof Number) {
-      BigDecimal a = number(left);
-      BigDecimal b = number(right);
-      return a == null || b == null ? null : a.compareTo(b);
+    BigDecimal a = number(left);
+    BigDecimal b = number(right);
+    if (a != null && b != null) {
+      return a.compareTo(b);
     }
-    return left.toString().compareTo(right.toString());
+    return (left instanceof Number || right instanceof Number)
+        ? null
+        : (Integer) left.toString().compareTo(right.toString());
   }
 
   /** The one form of a number, so that 100 and 100.0 are equal objects. */
@@ -72,7 +95,8 @@ final class Values {
       return BigDecimal.valueOf(known);
     }
     String text = value instanceof String written ? written.strip() : "";
-    if (text.isEmpty() || text.length() > 100 || "+-.0123456789".indexOf(text.charAt(0)) < 0) {
+    // The pattern spares an exception for each date or id that begins with a digit.
+    if (text.length() > 100 || !NUMBER.matcher(text).matches()) {
       return null;
     }
     try {

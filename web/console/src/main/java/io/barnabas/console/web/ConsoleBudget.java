@@ -16,9 +16,6 @@ public final class ConsoleBudget {
   /** The memory limit for the rows or groups of one query. */
   public static final int RESULT_BYTES = Math.clamp(SHARE / 16, 5 * MB, 64 * MB);
 
-  /** The largest request body, such as an import. */
-  public static final int BODY_BYTES = Math.clamp(SHARE * 2 / 3, 2 * MB, 32 * MB);
-
   /**
    * Acquired for each fetch while it is read and decoded, so that long scans do not starve page
    * loads.
@@ -30,7 +27,8 @@ public final class ConsoleBudget {
   static final WorkLimit PAGES = limit("pages", 8 * MB, 4, 32);
   static final WorkLimit CONNECT_CALLS = limit("calls to Kafka Connect", 8 * MB, 4, 32);
   static final WorkLimit STREAMS = limit("live views, searches and exports", 2 * MB, 8, 64);
-  static final WorkLimit UPLOADS = limit("uploads", 8L * BODY_BYTES, 1, 2);
+  static final WorkLimit UPLOADS = limit("uploads", 128L * MESSAGE_BYTES, 1, 2);
+  static final WorkLimit IMPORTS = limit("imports", 32L * MESSAGE_BYTES, 1, 2);
 
   private ConsoleBudget() {}
 

@@ -52,6 +52,17 @@ public final class Json {
     }
   }
 
+  /** Reads a value that is to be stored or exported, with its numbers as they were written. */
+  public static JsonNode exact(byte[] json) {
+    try {
+      return JsonCodec.exactTree(MAPPER, MAPPER.createParser(json));
+    } catch (JsonProcessingException e) {
+      throw new BadRequestException("the text is not valid JSON: " + e.getOriginalMessage());
+    } catch (IOException | NumberFormatException e) {
+      throw new BadRequestException("the text is not valid JSON: " + e.getMessage());
+    }
+  }
+
   /** Describes a mismatch in JSON's terms, because Jackson's message names Java classes. */
   private static String explain(JsonProcessingException failure) {
     return switch (failure) {

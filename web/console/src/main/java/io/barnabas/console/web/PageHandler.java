@@ -165,11 +165,14 @@ final class PageHandler implements HttpServer.Handler {
     }
     Map<String, String> query = queryOf(exchange);
     Permit permit = entrance.permitOf(visitor);
-    ByteBuffer body = ByteBuffer.wrap(RequestLimits.bodyOf(exchange, user));
+    boolean isUpload = RequestLimits.isImport(exchange.head());
+    ByteBuffer body =
+        ByteBuffer.wrap(isUpload ? new byte[0] : RequestLimits.bodyOf(exchange, user));
+    Upload upload = isUpload ? new Upload(exchange.upload(), exchange::isAwaited) : Upload.NONE;
     return match
         .get()
         .handler()
-        .answer(new Request(visitor, user, permit, match.get().names(), query, body));
+        .answer(new Request(visitor, user, permit, match.get().names(), query, body, upload));
   }
 
   private static Answer withoutRoute(Exchange exchange, String path, Routes routes)

@@ -20,7 +20,18 @@ public record Request(
     Permit permit,
     Map<String, String> names,
     Map<String, String> query,
-    ByteBuffer body) {
+    ByteBuffer body,
+    Upload upload) {
+  public Request(
+      Visitor visitor,
+      String user,
+      Permit permit,
+      Map<String, String> names,
+      Map<String, String> query,
+      ByteBuffer body) {
+    this(visitor, user, permit, names, query, body, Upload.NONE);
+  }
+
   /** A part of the path by its name in the route. */
   public String name(String name) {
     return Objects.requireNonNull(names.get(name), name);

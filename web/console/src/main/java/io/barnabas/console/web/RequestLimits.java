@@ -26,9 +26,16 @@ final class RequestLimits {
     if (mayWaitForConnect(head)) {
       return ConsoleBudget.CONNECT_CALLS.acquire();
     }
+    if (isImport(head)) {
+      return ConsoleBudget.IMPORTS.acquire();
+    }
     long length = head.bodyLength();
     return (length < 0 || length > SMALL_BODY_BYTES ? ConsoleBudget.UPLOADS : ConsoleBudget.PAGES)
         .acquire();
+  }
+
+  static boolean isImport(RequestHead head) {
+    return head.method().equals("POST") && head.path().matches(".*/api/topics/[^/]+/import");
   }
 
   /** Connect may take 90 s for anything but its lists. Pages must not queue behind such calls. */
@@ -41,11 +48,7 @@ final class RequestLimits {
     if (exchange.head().isRead()) {
       return new byte[0];
     }
-    boolean isImport = exchange.head().path().endsWith("/import");
-    int maxBytes =
-        user.isEmpty()
-            ? LOGIN_BYTES
-            : isImport ? ConsoleBudget.BODY_BYTES : ConsoleMemory.MESSAGE_BYTES;
+    int maxBytes = user.isEmpty() ? LOGIN_BYTES : ConsoleMemory.MESSAGE_BYTES;
     long length = exchange.head().bodyLength();
     byte[] body =
         length < 0

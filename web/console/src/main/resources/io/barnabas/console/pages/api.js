@@ -59,10 +59,11 @@ const reach = async (path, options) => {
 
 export const get = async (path, signal) => answerOf(await reach(path, { signal }));
 
-export const send = async (method, path, body) =>
+export const send = async (method, path, body, signal) =>
   answerOf(
     await reach(path, {
       method,
+      signal,
       // No other site can set the second, so it proves the origin where a proxy has replaced Host.
       headers: { 'Content-Type': 'application/json', 'X-Requested-With': 'Barnabas' },
       body: body instanceof Blob ? body : JSON.stringify(body ?? {}),

@@ -3,7 +3,7 @@ import { render } from './lib/preact.js';
 import { useEffect, useState } from './lib/hooks.js';
 import './lib/signals.js';
 import { cluster, clusters, renewSession, send, session, useData } from './api.js';
-import { Brand, html, Icon, place, queryOfPlace, Toast } from './ui.js';
+import { Brand, html, Icon, place, queryOfPlace, tell, Toast } from './ui.js';
 import { language, t, toggleLanguage } from './text.js';
 import { toggleTheme } from './theme.js';
 import { Overview } from './page/overview.js';
@@ -90,8 +90,13 @@ const pageOf = (pages, path) => {
 };
 
 const logOut = async () => {
+  try {
+    await send('DELETE', '/api/session');
+  } catch (error) {
+    tell(`${t('You are still logged in.')} ${error.message}`, 'bad');
+    return;
+  }
   forgetSignOn();
-  await send('DELETE', '/api/session');
   await renewSession();
 };
 

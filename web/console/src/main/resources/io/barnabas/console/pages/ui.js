@@ -172,8 +172,11 @@ export const Tabs = ({ label, path, tabs, current }) => html`
 export const Toast = () => message.value && html`
   <div class="toast" role="status" popover="manual" ref=${(toast) => toast?.togglePopover?.(true)}><span class="dot ${message.value.kind}"></span><div>${message.value.text}</div></div>`;
 
-/** A dialog that does something. It stays open if `onDo` gives false, or fails; then it says why. */
-export const Dialog = ({ title, action, danger, wide, onDo, onClose, children, ...more }) => {
+/**
+ * A dialog that does something. It stays open if `onDo` gives false, or fails; then it says why.
+ * With `onCancel`, Cancel and Escape stop the running action instead of closing the dialog.
+ */
+export const Dialog = ({ title, action, danger, wide, onDo, onCancel, onClose, children, ...more }) => {
   const ready = !('ready' in more) || more.ready;
   const dialog = useRef();
   const [failure, setFailure] = useState('');
@@ -192,17 +195,21 @@ export const Dialog = ({ title, action, danger, wide, onDo, onClose, children, .
       }
     } catch (error) {
       setFailure(error.message);
+      if (!dialog.current?.open) {
+        tell(error.message, 'bad');
+      }
     }
     setBusy(false);
   };
   return html`
-    <dialog ref=${dialog} class=${wide && 'wide'} onClose=${onClose} aria-label=${title}>
+    <dialog ref=${dialog} class=${wide && 'wide'} onClose=${() => (onCancel?.(), onClose())} aria-label=${title}
+      onCancel=${(event) => onCancel && event.target === dialog.current && (event.preventDefault(), onCancel())}>
       <form onSubmit=${submit} onKeyDown=${more.onKeyDown}>
         <h2>${title}</h2>
         ${children}
         ${failure && html`<div class="notice bad" role="alert"><div>${failure}</div></div>`}
         <div class="end">
-          <button type="button" class="button" onClick=${onClose}>${t('Cancel')}</button>
+          <button type="button" class="button" onClick=${onCancel || onClose}>${t('Cancel')}</button>
           <button class="button main ${danger ? 'danger' : ''}" disabled=${!ready || busy}>${action}</button>
         </div>
       </form>

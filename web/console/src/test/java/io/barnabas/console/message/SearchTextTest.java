@@ -7,6 +7,7 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.schema.Decoding;
 import io.barnabas.record.TimestampType;
+import io.barnabas.schema.value.AvroDecoder;
 import io.barnabas.schema.value.ValueDecoder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,7 @@ class SearchTextTest {
   }
 
   @Test
-  void aMatchMayLieAcrossTwoWindowsOfALargeValue() {
+  void aMatchMayLieAcrossTwoWindowsOfALargeValue() throws Exception {
     for (int before = 65_520; before < 65_540; before++) {
       assertThat(finds("", "北京ü", "x".repeat(before) + "\\u5317京Ü" + "y".repeat(500), null))
           .isTrue();
@@ -68,7 +69,14 @@ class SearchTextTest {
   }
 
   @Test
-  void aValueIsSearchedAsItsSchemaShowsIt() {
-    assertThat(finds("", "123.45", "09", _ -> "{\"price\": 123.45}".getBytes(UTF_8))).isTrue();
+  void aValueIsSearchedAsItsSchemaShowsIt() throws Exception {
+    assertThat(
+            finds(
+                "",
+                "123.45",
+                "09",
+                new AvroDecoder(
+                    "{\"type\":\"fixed\",\"name\":\"P\",\"size\":2,\"logicalType\":\"decimal\",\"precision\":4,\"scale\":2}")))
+        .isTrue();
   }
 }

@@ -11,6 +11,7 @@ import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
 import io.barnabas.record.RecordHeader;
 import io.barnabas.record.TimestampType;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -48,9 +49,9 @@ class TransferTest {
 
   private static List<ProducerRecord<ByteBuffer, ByteBuffer>> read(String file) throws IOException {
     List<ProducerRecord<ByteBuffer, ByteBuffer>> messages = new ArrayList<>();
-    Transfer.forEachLine(
-        file.getBytes(StandardCharsets.UTF_8),
-        line -> messages.add(line.to("copy", System.currentTimeMillis())));
+    ImportFile.read(
+        new ByteArrayInputStream(file.getBytes(StandardCharsets.UTF_8)),
+        (line, _) -> messages.add(line.to("copy", System.currentTimeMillis())));
     return messages;
   }
 

@@ -19,10 +19,11 @@ class BackupPageTest {
 
   @Test
   void onlyAdministratorsReadWhatMayNameATopic() {
-    BackupPage ofGuest = BackupPage.of(Optional.of(STATUS), false);
+    BackupPage ofGuest = BackupPage.of(Optional.of(STATUS), false, false);
     assertThat(ofGuest.toString()).doesNotContain("wages");
     assertThat(ofGuest.troubles().count()).isOne();
-    assertThat(BackupPage.of(Optional.of(STATUS), true).gaps().shown()).isEqualTo(STATUS.gaps());
+    assertThat(BackupPage.of(Optional.of(STATUS), true, false).gaps().shown())
+        .isEqualTo(STATUS.gaps());
   }
 
   @Test

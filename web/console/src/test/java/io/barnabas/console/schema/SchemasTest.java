@@ -42,7 +42,7 @@ class SchemasTest {
   @TempDir Path folder;
 
   private Schemas schemas() {
-    return new Schemas(folder.resolve("console.schemas"), Optional.empty());
+    return new Schemas(folder.resolve("console.schemas"), Optional.empty(), _ -> Optional.empty());
   }
 
   private static TopicSchema schema(String message, byte[] bytes) {

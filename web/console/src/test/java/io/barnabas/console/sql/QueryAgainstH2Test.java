@@ -48,7 +48,7 @@ class QueryAgainstH2Test {
           "9007199254740993",
           "9007199254740992");
   private static final List<String> TEXTS =
-      List.of("Olga", "olga", "O_a", "", "北京", "100", "20", "it's", LONG + "a", LONG + "b");
+      List.of("Olga", "olga", "O_a", "", "北京", "100", "200", "it's", LONG + "a", LONG + "b");
   private static final List<String> PATTERNS =
       List.of("%", "O%", "%a", "_", "__", "%l_a", "", "%京", "x%b", "1%0", "%%a%");
 

@@ -67,6 +67,53 @@ class QueryTest {
         .toList();
   }
 
+  private static List<List<@Nullable Object>> rowsOf(String text, long stepMs, String... values) {
+    Result result = Result.of(QueryParser.parse(text, ZoneOffset.ofHours(8)));
+    for (int i = 0; i < values.length; i++) {
+      var record =
+          new ConsumerRecord<>(
+              new TopicPartition("t", 0),
+              i,
+              stepMs * i,
+              TimestampType.CREATE_TIME,
+              bytes("k"),
+              bytes(values[i]),
+              List.of(),
+              -1);
+      result.add(new MessageRow(record, Decoding.by(null), new QueryWarnings()));
+    }
+    return result.rows();
+  }
+
+  @Test
+  void numbersThatAreWrittenAsTextAreOrderedByValue() {
+    String[] prices = {"9.50", "120.00", "25.00"};
+    assertThat(rowsOf("select min(value), max(value) from t", 1, prices))
+        .containsExactly(List.of("9.50", "120.00"));
+    assertThat(rowsOf("select value from t order by value", 1, "n/a", "120.00", "9.50"))
+        .containsExactly(List.of("9.50"), List.of("120.00"), List.of("n/a"));
+  }
+
+  @Test
+  void messagesAreGroupedByDayAndHourInTheUsersZone() {
+    long stepMs = 6 * 3_600_000L + 1;
+    for (String day : List.of("date", "day", "date(time)")) {
+      assertThat(
+              rowsOf(
+                  "select %1$s, count(*), min(date) from t group by %1$s".formatted(day),
+                  stepMs,
+                  "a",
+                  "b",
+                  "c",
+                  "d"))
+          .containsExactly(List.of("1970-01-01", 3L, 0L), List.of("1970-01-02", 1L, 3 * stepMs));
+    }
+    assertThat(rowsOf("select hour, count(*) from t group by 1", 1_800_000, "a", "b", "c"))
+        .containsExactly(List.of("1970-01-01 08:00", 2L), List.of("1970-01-01 09:00", 1L));
+    assertThat(rowsOf("select count(distinct date) from t", 1, "a", "b"))
+        .containsExactly(List.of(1L));
+  }
+
   @Test
   void eaglesFormWorks() {
     assertThat(rows("select * from \"orders\" where \"partition\" in (0,1,2) limit 2"))
@@ -102,7 +149,15 @@ class QueryTest {
         "date > '1970-01-01 00:00:01'                  | 12 13",
         "'1970-01-01' = date and '1970-01-01' >= date  | 10 11 12 13",
         "'1970-01-01 00:00:01' < date                  | 12 13",
+        "day >= '1970-01-01 00:00' and hour in ('1970-01-01 00') | 10 11 12 13",
+        "hour between '1970-01-01' and '1970-01-01'    | 10 11 12 13",
+        "time between '1970-01-01 00' and '1970-01-01 00' | 10 11 12 13",
         "time > '1970-01-01'                           | 11 12 13",
+        "time = '1970-01-01' and time in ('1970-01-01 00') | 10 11 12 13",
+        "time between '1969-12-31' and '1970-01-01'    | 10 11 12 13",
+        "time <= '1970-01-01 00:00' or time <> '1970-01-01' | 10",
+        "hour = '1970-01-01 00:00' and day = '1970-01-01' | 10 11 12 13",
+        "'9.50' < '25.00' and '007' <> '7' and offset = 10 | 10",
         "date like '1970-01-01T00:00:03'               | 13",
         "'1970-01-01T08:00:02+08:00' < time            | 13",
         "value.customer.name > 5                       | ``",

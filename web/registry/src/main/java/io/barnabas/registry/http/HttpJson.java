@@ -14,9 +14,7 @@ import com.fasterxml.jackson.core.json.ByteSourceJsonBootstrapper;
 import com.fasterxml.jackson.core.json.DupDetector;
 import com.fasterxml.jackson.core.util.BufferRecycler;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.barnabas.http.JsonCodec;
 import java.io.ByteArrayInputStream;
 import java.io.CharConversionException;
@@ -46,10 +44,7 @@ public final class HttpJson {
 
   public HttpJson(int maxTokens) {
     this.maxTokens = maxTokens;
-    reader =
-        JsonCodec.reader(factory(maxTokens))
-            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-            .build();
+    reader = JsonCodec.reader(factory(maxTokens)).build();
   }
 
   private static JsonFactory factory(int maxTokens) {
@@ -71,9 +66,8 @@ public final class HttpJson {
    */
   public JsonNode read(byte[] bytes) {
     try {
-      return bytes.length == 0
-          ? MissingNode.getInstance()
-          : reader.readTree(strictly(new ByteArrayInputStream(bytes)));
+      return JsonCodec.exactTree(
+          reader, reader.createParser(strictly(new ByteArrayInputStream(bytes))));
     } catch (IOException | NumberFormatException e) {
       throw errorOf(e);
     }
@@ -116,7 +110,11 @@ public final class HttpJson {
     Deque<DupDetector> open = new ArrayDeque<>(4);
     boolean repeats = false;
     for (int tokens = 1; tokens <= maxTokens; tokens++) {
-      to.copyCurrentEventExact(from);
+      if (JsonCodec.isNegativeZero(from)) {
+        to.writeNumber(from.getText());
+      } else {
+        to.copyCurrentEventExact(from);
+      }
       switch (from.currentToken()) {
         case START_OBJECT, START_ARRAY -> open.push(DupDetector.rootDetector(from));
         case END_OBJECT, END_ARRAY -> open.pop();

@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.avro.LogicalType;
+import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
 
@@ -78,6 +80,11 @@ public final class AvroComparison {
       branch(reader, writer)
           .ifPresentOrElse(
               branch -> expect(branch, writer, path), () -> mismatch(reader, writer, path));
+    } else if (changesMeaning(reader, writer)) {
+      reasons.add(
+          path,
+          "the reader's %s would take the writer's %s for another value. Add a new field instead (TYPE_MISMATCH)"
+              .formatted(meaning(reader), meaning(writer)));
     } else if (reader.getType() != writer.getType()) {
       if (!libraryAccepts(reader, writer)) {
         mismatch(reader, writer, path);
@@ -92,6 +99,27 @@ public final class AvroComparison {
     } else {
       compareAlike(reader, writer, path);
     }
+  }
+
+  /**
+   * Avro resolves only the underlying types, so another scale or unit would silently change every
+   * value. Adding or removing a logical type changes none, unless a decimal is taken for text.
+   */
+  private static boolean changesMeaning(Schema reader, Schema writer) {
+    if (reader.getLogicalType() != null && writer.getLogicalType() != null) {
+      return !meaning(reader).equals(meaning(writer));
+    }
+    return Stream.of(reader, writer).anyMatch(it -> it.getType() == Schema.Type.STRING)
+        && Stream.of(reader, writer)
+            .anyMatch(it -> meaning(it).contains("decimal") && isPrimitive(it));
+  }
+
+  private static String meaning(Schema type) {
+    return switch (type.getLogicalType()) {
+      case null -> describe(type);
+      case LogicalTypes.Decimal decimal -> "decimal of scale " + decimal.getScale();
+      case LogicalType other -> other.getName();
+    };
   }
 
   private void compareAlike(Schema reader, Schema writer, String path) {

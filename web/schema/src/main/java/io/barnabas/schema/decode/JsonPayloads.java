@@ -5,7 +5,11 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import io.barnabas.schema.value.ValueTooLargeException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.schema.encode.EncodingBudget;
+import io.barnabas.schema.encode.EncodingException;
+import io.barnabas.schema.encode.PayloadEncoder;
+import io.barnabas.schema.limit.ValueTooLargeException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,7 +20,7 @@ import java.nio.charset.StandardCharsets;
  * Decodes JSON Schema payloads, which are already JSON. They are checked for well-formedness, but
  * not validated against the schema.
  */
-final class JsonPayloads implements PayloadDecoder {
+record JsonPayloads(PayloadEncoder encoder) implements PayloadDecoder {
   private static final int MAX_DEPTH = 200;
 
   private static final JsonFactory JSON =
@@ -44,5 +48,11 @@ final class JsonPayloads implements PayloadDecoder {
       throw new IOException("it is not JSON", e);
     }
     return json;
+  }
+
+  @Override
+  public byte[] replace(Framed original, JsonNode value, EncodingBudget budget)
+      throws EncodingException {
+    return encoder.encode(value, budget);
   }
 }

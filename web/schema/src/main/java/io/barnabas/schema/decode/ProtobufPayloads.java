@@ -1,9 +1,12 @@
 package io.barnabas.schema.decode;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.WireFormat;
+import io.barnabas.schema.encode.EncodingBudget;
+import io.barnabas.schema.encode.EncodingException;
 import io.barnabas.schema.protobuf.MessageIndexes;
 import io.barnabas.schema.protobuf.ProtoFile;
 import io.barnabas.schema.value.ProtobufDecoder;
@@ -41,15 +44,30 @@ final class ProtobufPayloads implements PayloadDecoder {
 
   @Override
   public byte[] jsonOf(Framed payload) throws IOException {
+    return decoder().read(typed(payload));
+  }
+
+  @Override
+  public byte[] replace(Framed original, JsonNode value, EncodingBudget budget)
+      throws IOException, EncodingException {
+    return decoder().replace(original.body(), typed(original), value, budget);
+  }
+
+  private ProtobufDecoder decoder() throws IOException {
     if (decoder == null) {
       throw new IOException("the schema has no message");
     }
+    return decoder;
+  }
+
+  private ProtobufDecoder.Typed typed(Framed payload) throws IOException {
     ByteBuffer body = payload.body().duplicate();
     ByteBuffer header = payload.headerIndexes();
     MessageIndexes indexes =
         MessageIndexes.takeIf(
             header == null ? body : header.duplicate(), it -> !it.inDeclared(source).isEmpty());
-    return decoder.read(indexes == null ? firstThatFits(body) : indexed(indexes, body), body);
+    return new ProtobufDecoder.Typed(
+        indexes == null ? firstThatFits(body) : indexed(indexes, body), body);
   }
 
   /**

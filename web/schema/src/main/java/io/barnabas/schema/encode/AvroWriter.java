@@ -1,7 +1,6 @@
 package io.barnabas.schema.encode;
 
 import static io.barnabas.schema.encode.Scalars.require;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,34 +15,45 @@ import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.util.internal.Accessor;
 
 /**
- * Converts a value from Avro's JSON encoding to binary. Unlike Avro's JSON decoder, it names the
- * invalid field, fills in defaults, and accepts a union value without its branch name.
- *
- * @param isDefault whether the value is a default from the schema, in which unions have no branch
- *     names
- * @param skipsFurtherFields whether to ignore unknown fields in a record that has all of its
- *     schema's fields; in an incomplete record, they may be typos
+ * Converts a value from JSON to Avro's binary encoding. Unlike Avro's JSON decoder, it names the
+ * invalid field, fills in defaults, and accepts what {@code AvroJson} shows.
  */
-record AvroWriter(
-    BinaryEncoder out, EncodingBudget budget, boolean isDefault, boolean skipsFurtherFields) {
+record AvroWriter(BinaryEncoder out, EncodingBudget budget, Source source) {
+  /** Where the JSON comes from. */
+  enum Source {
+    CONSOLE,
+    /**
+     * Bytes may also be in Avro's JSON encoding. Unknown fields are ignored in a record that has
+     * all of its schema's fields; in an incomplete record, they may be typos.
+     */
+    PROXY,
+    /**
+     * A default of the schema, in which unions have no branch names and logical types no effect.
+     */
+    DEFAULT
+  }
+
+  private boolean isDefault() {
+    return source == Source.DEFAULT;
+  }
+
   void write(Schema schema, JsonNode value, int depth) throws IOException, EncodingException {
     budget.countValue(depth);
     switch (schema.getType()) {
       case NULL -> require(value.isNull(), "null", value);
       case BOOLEAN -> out.writeBoolean(Scalars.truth(value));
-      case INT -> out.writeInt((int) Scalars.signed(value, Integer.SIZE));
-      case LONG -> out.writeLong(Scalars.signed(value, Long.SIZE));
+      case INT -> out.writeInt((int) Scalars.signed(number(schema, value), Integer.SIZE));
+      case LONG -> out.writeLong(Scalars.signed(number(schema, value), Long.SIZE));
       case FLOAT -> out.writeFloat(Scalars.asFloat(value));
       case DOUBLE -> out.writeDouble(Scalars.asDouble(value));
       case STRING -> out.writeBytes(counted(Scalars.text(value).getBytes(UTF_8)));
-      case BYTES -> out.writeBytes(bytes(value));
-      case FIXED -> {
-        byte[] bytes = bytes(value);
-        require(bytes.length == schema.getFixedSize(), schema.getFixedSize() + " bytes", value);
-        out.writeFixed(bytes);
-      }
+      case BYTES -> out.writeBytes(counted(AvroBytes.of(schema, value, source)));
+      case FIXED -> out.writeFixed(counted(AvroBytes.of(schema, value, source)));
       case ENUM -> {
-        require(fits(schema, value), "a symbol of " + schema.getFullName(), value);
+        require(
+            value.isTextual() && schema.hasEnumSymbol(value.textValue()),
+            "a symbol of " + schema.getFullName(),
+            value);
         out.writeEnum(schema.getEnumOrdinal(value.textValue()));
       }
       case ARRAY -> writeArray(schema.getElementType(), value, depth + 1);
@@ -58,12 +68,9 @@ record AvroWriter(
     return bytes;
   }
 
-  private byte[] bytes(JsonNode value) throws EncodingException {
-    require(
-        value.isTextual() && ISO_8859_1.newEncoder().canEncode(value.textValue()),
-        "bytes as a string of U+0000 to U+00FF",
-        value);
-    return counted(value.textValue().getBytes(ISO_8859_1));
+  private static JsonNode number(Schema schema, JsonNode value) throws EncodingException {
+    AvroTime time = AvroTime.of(schema);
+    return time == null || value.isNumber() ? value : time.number(value);
   }
 
   private void writeArray(Schema element, JsonNode value, int depth)
@@ -103,7 +110,7 @@ record AvroWriter(
       keys.add(keyOf(schema, field, value));
     }
     long given = keys.stream().filter(value::has).count();
-    if (!isDefault && given < value.size() && !(skipsFurtherFields && given == keys.size())) {
+    if (!isDefault() && given < value.size() && !(source == Source.PROXY && given == keys.size())) {
       Set<String> known = new HashSet<>(keys);
       for (Map.Entry<String, JsonNode> entry : value.properties()) {
         if (!known.contains(entry.getKey())) {
@@ -122,7 +129,7 @@ record AvroWriter(
 
   /** Finds a field's JSON key: its name, or an alias that is not another field's name. */
   private String keyOf(Schema record, Schema.Field field, JsonNode value) throws EncodingException {
-    if (isDefault || value.has(field.name())) {
+    if (isDefault() || value.has(field.name())) {
       return field.name();
     }
     budget.countSearch(field.aliases().size());
@@ -138,7 +145,7 @@ record AvroWriter(
       write(field.schema(), value, depth);
     } else if (field.hasDefaultValue()) {
       // Avoid the public accessor, which expands nested defaults without a limit.
-      new AvroWriter(out, budget, true, true)
+      new AvroWriter(out, budget, Source.DEFAULT)
           .write(field.schema(), Accessor.defaultValue(field), depth);
     } else {
       throw new EncodingException("missing, and the schema has no default");
@@ -148,48 +155,20 @@ record AvroWriter(
   private void writeUnion(List<Schema> branches, JsonNode value, int depth)
       throws IOException, EncodingException {
     budget.countSearch(branches.size());
-    for (int i = 0; i < branches.size() && !isDefault && value.size() == 1; i++) {
-      JsonNode named = value.get(branches.get(i).getFullName());
-      if (named != null) {
-        out.writeIndex(i);
-        write(branches.get(i), named, depth);
-        return;
-      }
-    }
-    List<Schema> fitting = branches.stream().filter(it -> fits(it, value)).toList();
-    // If several branches match, an integer takes the most exact one. Other values are rejected as
-    // ambiguous.
-    if (fitting.isEmpty() || (fitting.size() > 1 && !isDefault && !value.isIntegralNumber())) {
+    int named = isDefault() ? -1 : AvroUnion.named(branches, value);
+    int index =
+        named >= 0
+            ? named
+            : isDefault()
+                ? AvroUnion.ofDefault(branches, value)
+                : AvroUnion.matching(branches, value);
+    if (index < 0) {
       throw EncodingException.expected(
           "{\"BRANCH\": value} with one of "
               + branches.stream().limit(10).map(Schema::getFullName).toList(),
           value);
     }
-    Schema branch = isDefault ? fitting.getFirst() : exactest(fitting);
-    out.writeIndex(branches.indexOf(branch));
-    write(branch, value, depth);
-  }
-
-  private static Schema exactest(List<Schema> fitting) {
-    return List.of(Schema.Type.INT, Schema.Type.LONG, Schema.Type.DOUBLE).stream()
-        .flatMap(type -> fitting.stream().filter(it -> it.getType() == type))
-        .findFirst()
-        .orElse(fitting.getFirst());
-  }
-
-  /** Checks only the value's JSON type, so that nested unions need no backtracking. */
-  private static boolean fits(Schema schema, JsonNode value) {
-    return switch (schema.getType()) {
-      case NULL -> value.isNull();
-      case BOOLEAN -> value.isBoolean();
-      case INT -> value.isIntegralNumber() && value.canConvertToInt();
-      case LONG -> value.isIntegralNumber() && value.canConvertToLong();
-      case FLOAT, DOUBLE -> Scalars.isReal(value);
-      case STRING, BYTES, FIXED -> value.isTextual();
-      case ENUM -> value.isTextual() && schema.hasEnumSymbol(value.textValue());
-      case ARRAY -> value.isArray();
-      case MAP, RECORD -> value.isObject();
-      case UNION -> false;
-    };
+    out.writeIndex(index);
+    write(branches.get(index), named >= 0 ? value.elements().next() : value, depth);
   }
 }

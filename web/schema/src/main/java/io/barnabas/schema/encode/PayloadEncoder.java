@@ -3,49 +3,51 @@ package io.barnabas.schema.encode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.barnabas.schema.AvroSchema;
 import io.barnabas.schema.JsonSchema;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.ProtobufSchema;
+import io.barnabas.schema.protobuf.MessageIndexes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.avro.Schema;
 import org.apache.avro.io.EncoderFactory;
 
 /** Encodes JSON values with one schema. Thread-safe. */
 public final class PayloadEncoder {
-  /** Protobuf's message indexes for the first message of a file. */
-  private static final int FIRST_MESSAGE = 0;
-
   private final ParsedSchema schema;
-  private final boolean skipsFurtherFields;
-  private final Map<String, Descriptor> messages = new HashMap<>();
+  private final AvroWriter.Source source;
+  private final Map<String, Descriptor> messages;
 
   public PayloadEncoder(ParsedSchema schema) {
     this(schema, false);
   }
 
-  /** With {@code skipsFurtherFields}, an Avro record may have more fields than its schema. */
-  public PayloadEncoder(ParsedSchema schema, boolean skipsFurtherFields) {
+  /** With {@code isForProxy}, Avro may also be written as Confluent's REST Proxy takes it. */
+  public PayloadEncoder(ParsedSchema schema, boolean isForProxy) {
     this.schema = schema;
-    this.skipsFurtherFields = skipsFurtherFields;
-    if (schema instanceof ProtobufSchema protobuf) {
-      collectMessages(protobuf.descriptor());
-    }
+    this.source = isForProxy ? AvroWriter.Source.PROXY : AvroWriter.Source.CONSOLE;
+    this.messages =
+        schema instanceof ProtobufSchema it ? messagesOf(List.of(it.descriptor())) : Map.of();
   }
 
-  private void collectMessages(FileDescriptor root) {
-    Set<FileDescriptor> seen = new HashSet<>(Set.of(root));
+  /** The message types of files and their imports, by full name. */
+  public static Map<String, Descriptor> messagesOf(Collection<FileDescriptor> roots) {
+    Map<String, Descriptor> messages = new HashMap<>();
+    Set<FileDescriptor> seen = new HashSet<>(roots);
     Deque<FileDescriptor> files = new ArrayDeque<>(seen);
     Deque<Descriptor> types = new ArrayDeque<>();
     while (!files.isEmpty()) {
@@ -58,37 +60,61 @@ public final class PayloadEncoder {
       messages.put(type.getFullName(), type);
       types.addAll(type.getNestedTypes());
     }
+    return messages;
   }
 
   /**
-   * Returns the bytes that follow the schema id on the wire. For Protobuf, uses the file's first
-   * message type.
+   * Returns the bytes that follow the schema id on the wire. For Protobuf, uses the message type
+   * that {@code @type} names, or else the file's first one.
    */
   public byte[] encode(JsonNode value, EncodingBudget budget) throws EncodingException {
+    return switch (schema) {
+      case AvroSchema avro -> encode(avro.avro(), value, budget, source);
+      case ProtobufSchema protobuf -> {
+        Descriptor type = typeOf(protobuf.descriptor(), value);
+        yield ByteString.copyFrom(MessageIndexes.of(type, protobuf.file()).bytes())
+            .concat(ByteString.copyFrom(encode(type, messages, value, budget)))
+            .toByteArray();
+      }
+      case JsonSchema json -> validated(json, value);
+    };
+  }
+
+  /** Encodes a value as the console shows it. */
+  public static byte[] encode(Schema schema, JsonNode value, EncodingBudget budget)
+      throws EncodingException {
+    return encode(schema, value, budget, AvroWriter.Source.CONSOLE);
+  }
+
+  private static byte[] encode(
+      Schema schema, JsonNode value, EncodingBudget budget, AvroWriter.Source source)
+      throws EncodingException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
-      switch (schema) {
-        case AvroSchema avro ->
-            new AvroWriter(
-                    EncoderFactory.get().directBinaryEncoder(out, null),
-                    budget,
-                    false,
-                    skipsFurtherFields)
-                .write(avro.avro(), value, 0);
-        case ProtobufSchema protobuf -> {
-          out.write(FIRST_MESSAGE);
-          new ProtobufReader(messages, budget).read(firstOf(protobuf), value, 0).writeTo(out);
-        }
-        case JsonSchema json -> out.write(validated(json, value));
-      }
+      new AvroWriter(EncoderFactory.get().directBinaryEncoder(out, null), budget, source)
+          .write(schema, value, 0);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return out.toByteArray();
   }
 
-  private static Descriptor firstOf(ProtobufSchema schema) throws EncodingException {
-    return schema.descriptor().getMessageTypes().stream()
+  /** Encodes a message without indexes. The value may name its type in {@code @type}. */
+  public static byte[] encode(
+      Descriptor type, Map<String, Descriptor> messages, JsonNode value, EncodingBudget budget)
+      throws EncodingException {
+    boolean isNamed = value.path(WellKnownTypes.TYPE).asText().equals(type.getFullName());
+    return new ProtobufReader(messages, budget)
+        .read(type, isNamed ? WellKnownTypes.contentOfAny(type, value) : value, 0)
+        .toByteArray();
+  }
+
+  private Descriptor typeOf(FileDescriptor file, JsonNode value) throws EncodingException {
+    Descriptor named = messages.get(value.path(WellKnownTypes.TYPE).asText());
+    if (named != null && named.getFile().equals(file) && !MessageIndexes.isMapEntry(named)) {
+      return named;
+    }
+    return file.getMessageTypes().stream()
         .findFirst()
         .orElseThrow(() -> new EncodingException("the schema has no message"));
   }

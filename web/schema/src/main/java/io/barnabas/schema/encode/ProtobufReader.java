@@ -66,19 +66,23 @@ record ProtobufReader(Map<String, Descriptor> types, EncodingBudget budget) {
   }
 
   private Message packed(Descriptor any, JsonNode value, int depth) throws EncodingException {
-    String url = value.path("@type").asText();
+    String url = value.path(WellKnownTypes.TYPE).asText();
     Descriptor type = types.get(url.substring(url.lastIndexOf('/') + 1));
-    if (type == null) {
-      throw new EncodingException("must name a message of the schema or its imports").in("@type");
+    JsonNode encoded = value.path("value");
+    if (type != null) {
+      Message content = read(type, WellKnownTypes.contentOfAny(type, value), depth + 1);
+      budget.count(content.getSerializedSize());
+      encoded = TextNode.valueOf(Base64.getEncoder().encodeToString(content.toByteArray()));
+    } else if (!value.has(WellKnownTypes.TYPE) || !encoded.isTextual() || value.size() != 2) {
+      throw new EncodingException(
+              "must name a message of the schema or its imports, or have a value in Base64")
+          .in(WellKnownTypes.TYPE);
     }
-    Message content = read(type, WellKnownTypes.contentOfAny(type, value), depth + 1);
     // Set the fields with the usual checks, because a schema may declare its own Any with other
     // field types.
     DynamicMessage.Builder message = DynamicMessage.newBuilder(any);
     set(message, fieldOf(any, "type_url"), TextNode.valueOf(url), depth + 1);
-    budget.count(content.getSerializedSize());
-    String encoded = Base64.getEncoder().encodeToString(content.toByteArray());
-    set(message, fieldOf(any, "value"), TextNode.valueOf(encoded), depth + 1);
+    set(message, fieldOf(any, "value"), encoded, depth + 1);
     return message.buildPartial();
   }
 
@@ -156,7 +160,7 @@ record ProtobufReader(Map<String, Descriptor> types, EncodingBudget budget) {
       case DOUBLE -> (Object) Scalars.asDouble(unquoted(value));
       case BOOL -> (Object) Scalars.truth(unquoted(value));
       case STRING -> value.isNumber() || value.isBoolean() ? value.asText() : Scalars.text(value);
-      case BYTES -> bytes(value);
+      case BYTES -> ByteString.copyFrom(Scalars.base64(value));
       case ENUM -> constant(field.getEnumType(), value);
     };
   }
@@ -168,15 +172,6 @@ record ProtobufReader(Map<String, Descriptor> types, EncodingBudget budget) {
     return value.isTextual() && NUMBER.matcher(value.textValue()).matches()
         ? new DecimalNode(new BigDecimal(value.textValue()))
         : value;
-  }
-
-  private static ByteString bytes(JsonNode value) throws EncodingException {
-    try {
-      return ByteString.copyFrom(
-          Base64.getDecoder().decode(Scalars.text(value).replace('-', '+').replace('_', '/')));
-    } catch (IllegalArgumentException e) {
-      throw EncodingException.expected("base64", value);
-    }
   }
 
   private static EnumValueDescriptor constant(EnumDescriptor type, JsonNode value)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Set;
 
 /**
@@ -76,6 +77,14 @@ final class Scalars {
   static String text(JsonNode value) throws EncodingException {
     require(value.isTextual(), "a string", value);
     return unicode(value.textValue());
+  }
+
+  static byte[] base64(JsonNode value) throws EncodingException {
+    try {
+      return Base64.getDecoder().decode(text(value).replace('-', '+').replace('_', '/'));
+    } catch (IllegalArgumentException _) {
+      throw EncodingException.expected("bytes in Base64", value);
+    }
   }
 
   static String unicode(String text) throws EncodingException {

@@ -4,18 +4,22 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
 import java.math.BigDecimal;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The messages of {@code google.protobuf} that have a JSON form of their own. */
-final class WellKnownTypes {
+public final class WellKnownTypes {
+  public static final String TYPE = "@type";
   static final String ANY = "google.protobuf.Any";
 
   private static final Set<String> WRAPPERS =
@@ -49,9 +53,9 @@ final class WellKnownTypes {
     ObjectNode fields = JsonNodeFactory.instance.objectNode();
     return Optional.ofNullable(
         switch (nameOf(type)) {
-          case "Timestamp" -> timestamp(fields, value);
-          case "Duration" -> duration(fields, value);
-          case "FieldMask" -> mask(fields, value);
+          case "Timestamp" -> value.isObject() ? null : timestamp(fields, value);
+          case "Duration" -> value.isObject() ? null : duration(fields, value);
+          case "FieldMask" -> value.isObject() ? null : mask(fields, value);
           case "Struct" -> fields.set("fields", value);
           case "ListValue" -> fields.set("values", value);
           case "Value" -> fields.set(kindOf(value), value);
@@ -59,14 +63,30 @@ final class WellKnownTypes {
         });
   }
 
+  /** Whether the type's JSON stands under {@code value} when {@code @type} is beside it. */
+  public static boolean hasOwnForm(Descriptor type) {
+    return WRAPPERS.contains(nameOf(type)) || OTHERS.contains(nameOf(type));
+  }
+
+  /** Whether a type's special text gives this message back; if not, its fields are shown. */
+  public static boolean isExact(Message message, String text) {
+    try {
+      return new ProtobufReader(Map.of(), new EncodingBudget(Long.MAX_VALUE))
+          .read(message.getDescriptorForType(), TextNode.valueOf(text), 0)
+          .equals(message);
+    } catch (EncodingException _) {
+      return false;
+    }
+  }
+
   static JsonNode contentOfAny(Descriptor type, JsonNode any) throws EncodingException {
-    if (WRAPPERS.contains(nameOf(type)) || OTHERS.contains(nameOf(type))) {
+    if (hasOwnForm(type)) {
       Scalars.require(any.has("value") && any.size() == 2, "the fields @type and value", any);
       return any.path("value");
     }
     ObjectNode fields = JsonNodeFactory.instance.objectNode();
     any.properties().forEach(it -> fields.set(it.getKey(), it.getValue()));
-    return fields.without("@type");
+    return fields.without(TYPE);
   }
 
   /** Whether JSON null is a real value for this field. For other fields, null means unset. */

@@ -1,11 +1,14 @@
 package io.barnabas.schema.protobuf;
 
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -23,6 +26,32 @@ public record MessageIndexes(List<Integer> path) {
   public static final int AMBIGUOUS_COUNT = 4;
 
   private static final int MAX_COUNT = 100;
+  private static final int MAX_VARINT_BYTES = 5;
+
+  /** The indexes of one of a file's messages, as the Java serializer counts them. */
+  public static MessageIndexes of(Descriptor type, ProtoFile file) {
+    List<Integer> path = new ArrayList<>();
+    for (Descriptor at = type; at != null; at = at.getContainingType()) {
+      Descriptor parent = at.getContainingType();
+      path.addFirst(parent == null ? at.getIndex() : file.nestedIn(parent).indexOf(at));
+    }
+    return new MessageIndexes(List.copyOf(path));
+  }
+
+  public byte[] bytes() {
+    List<Integer> written = path.equals(List.of(0)) ? List.of() : path;
+    byte[] bytes = new byte[MAX_VARINT_BYTES * (1 + written.size())];
+    CodedOutputStream out = CodedOutputStream.newInstance(bytes);
+    try {
+      out.writeSInt32NoTag(written.size());
+      for (int index : written) {
+        out.writeSInt32NoTag(index);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return Arrays.copyOf(bytes, out.getTotalBytesWritten());
+  }
 
   /**
    * Reads the indexes and moves the buffer's position past them.

@@ -1,13 +1,20 @@
 package io.barnabas.schema.value;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.schema.avro.AvroParser;
+import io.barnabas.schema.encode.EncodingBudget;
+import io.barnabas.schema.encode.EncodingException;
+import io.barnabas.schema.encode.PayloadEncoder;
 import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.limit.SchemaJson;
+import io.barnabas.schema.limit.ValueTooLargeException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import org.apache.avro.Schema;
@@ -16,7 +23,8 @@ import org.apache.avro.io.DecoderFactory;
 
 /** Reads values by an Avro schema, with or without the number of a registry before them. */
 public final class AvroDecoder implements ValueDecoder {
-  private static final JsonFactory JSON = new JsonFactory();
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int MAX_PLAIN_SCALE = 100;
 
   private final Schema schema;
 
@@ -60,6 +68,21 @@ public final class AvroDecoder implements ValueDecoder {
     return read(value);
   }
 
+  @Override
+  public byte[] replace(ByteBuffer original, JsonNode value, EncodingBudget budget)
+      throws EncodingException {
+    ByteBuffer body = original;
+    try {
+      if (Framing.isOn(original)) {
+        var _ = read(Framing.without(original));
+        body = Framing.without(original);
+      }
+    } catch (IOException _) {
+      // The zero is the value's own.
+    }
+    return Framing.replace(original, body, PayloadEncoder.encode(schema, value, budget));
+  }
+
   /** As {@link #jsonOf}, of a value that is known to have no registry's header. */
   public byte[] read(ByteBuffer value) throws IOException {
     byte[] bytes = new byte[value.remaining()];
@@ -70,7 +93,7 @@ public final class AvroDecoder implements ValueDecoder {
           .walk(schema, 0);
       ByteArrayOutputStream json = new ByteArrayOutputStream();
       try (JsonGenerator out = JSON.createGenerator(json).setPrettyPrinter(new Spaced())) {
-        new AvroJson(decoder, out).write(schema);
+        JSON.writeTree(new PlainDecimals(out), new AvroJson(decoder).read(schema));
       }
       if (!decoder.isEnd()) {
         throw new IOException("there is more in it than the schema has");
@@ -78,6 +101,19 @@ public final class AvroDecoder implements ValueDecoder {
       return json.toByteArray();
     } catch (RuntimeException | StackOverflowError e) {
       throw new IOException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Writes 0.0000001, not 1E-7. */
+  private static final class PlainDecimals extends JsonGeneratorDelegate {
+    PlainDecimals(JsonGenerator out) {
+      super(out, false);
+    }
+
+    @Override
+    public void writeNumber(BigDecimal number) throws IOException {
+      boolean isPlain = number.scale() >= 0 && number.scale() <= MAX_PLAIN_SCALE;
+      writeNumber(isPlain ? number.toPlainString() : number.toString());
     }
   }
 

@@ -2,7 +2,14 @@ package io.barnabas.schema.value;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NumericNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.schema.encode.AvroBytes;
+import io.barnabas.schema.encode.AvroTime;
+import io.barnabas.schema.encode.AvroUnion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -10,55 +17,63 @@ import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryDecoder;
 
 /**
- * Writes an Avro value as JSON. The value must have passed {@link AvroSizeCheck}, because its
- * lengths are trusted.
+ * Reads an Avro value as JSON that can be encoded to the same value again. The value must have
+ * passed {@link AvroSizeCheck}, because its lengths are trusted.
  */
-record AvroJson(BinaryDecoder in, JsonGenerator out) {
-  void write(Schema schema) throws IOException {
-    switch (schema.getType()) {
+record AvroJson(BinaryDecoder in) {
+  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+  JsonNode read(Schema schema) throws IOException {
+    return switch (schema.getType()) {
       case RECORD -> {
-        out.writeStartObject();
+        ObjectNode fields = NODES.objectNode();
         for (Schema.Field field : schema.getFields()) {
-          out.writeFieldName(field.name());
-          write(field.schema());
+          fields.set(field.name(), read(field.schema()));
         }
-        out.writeEndObject();
+        yield fields;
       }
-      case ARRAY -> writeArray(schema.getElementType());
-      case MAP -> writeMap(schema.getValueType());
-      case UNION -> write(schema.getTypes().get(in.readIndex()));
-      case ENUM -> out.writeString(schema.getEnumSymbols().get(in.readEnum()));
-      case STRING -> out.writeString(text());
-      case BYTES -> AvroLogicalTypes.write(schema, bytes(in.readInt()), out);
-      case FIXED -> AvroLogicalTypes.write(schema, bytes(schema.getFixedSize()), out);
-      case INT -> AvroLogicalTypes.write(schema, in.readInt(), out);
-      case LONG -> AvroLogicalTypes.write(schema, in.readLong(), out);
-      case FLOAT -> out.writeNumber(in.readFloat());
-      case DOUBLE -> out.writeNumber(in.readDouble());
-      case BOOLEAN -> out.writeBoolean(truth());
-      case NULL -> out.writeNull();
-    }
+      case ARRAY -> readArray(schema.getElementType());
+      case MAP -> readMap(schema.getValueType());
+      case UNION -> {
+        int index = in.readIndex();
+        yield AvroUnion.json(schema.getTypes(), index, read(schema.getTypes().get(index)));
+      }
+      case ENUM -> NODES.textNode(schema.getEnumSymbols().get(in.readEnum()));
+      case STRING -> NODES.textNode(text());
+      case BYTES -> AvroBytes.json(schema, bytes(in.readInt()));
+      case FIXED -> AvroBytes.json(schema, bytes(schema.getFixedSize()));
+      case INT -> AvroTime.json(schema, in.readInt());
+      case LONG -> AvroTime.json(schema, in.readLong());
+      case FLOAT -> real(NODES.numberNode(in.readFloat()));
+      case DOUBLE -> real(NODES.numberNode(in.readDouble()));
+      case BOOLEAN -> NODES.booleanNode(truth());
+      case NULL -> NODES.nullNode();
+    };
   }
 
-  private void writeArray(Schema element) throws IOException {
-    out.writeStartArray();
+  /** JSON has no number for NaN and the infinities. */
+  private static JsonNode real(NumericNode number) {
+    return number.isNaN() ? NODES.textNode(number.asText()) : number;
+  }
+
+  private JsonNode readArray(Schema element) throws IOException {
+    ArrayNode elements = NODES.arrayNode();
     for (long count = in.readArrayStart(); count > 0; count = in.arrayNext()) {
       for (long i = 0; i < count; i++) {
-        write(element);
+        elements.add(read(element));
       }
     }
-    out.writeEndArray();
+    return elements;
   }
 
-  private void writeMap(Schema value) throws IOException {
-    out.writeStartObject();
+  private JsonNode readMap(Schema value) throws IOException {
+    ObjectNode entries = NODES.objectNode();
     for (long count = in.readMapStart(); count > 0; count = in.mapNext()) {
       for (long i = 0; i < count; i++) {
-        out.writeFieldName(text());
-        write(value);
+        entries.set(text(), read(value));
       }
     }
-    out.writeEndObject();
+    return entries;
   }
 
   private boolean truth() throws IOException {

@@ -2,6 +2,7 @@ package io.barnabas.schema.value;
 
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
+import io.barnabas.schema.limit.ValueTooLargeException;
 
 /**
  * Estimates a value's size as objects and as JSON before it is decoded, because a few bytes can

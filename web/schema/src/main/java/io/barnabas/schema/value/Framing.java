@@ -3,7 +3,7 @@ package io.barnabas.schema.value;
 import java.nio.ByteBuffer;
 
 /** What Confluent's serializers write before a value: a zero, and the number of its schema. */
-final class Framing {
+public final class Framing {
   private static final int HEADER_BYTES = 5;
 
   private Framing() {}
@@ -14,5 +14,14 @@ final class Framing {
 
   static ByteBuffer without(ByteBuffer value) {
     return value.slice(value.position() + HEADER_BYTES, value.remaining() - HEADER_BYTES);
+  }
+
+  /** Returns what precedes the body in the whole, followed by another body. */
+  public static byte[] replace(ByteBuffer whole, ByteBuffer body, byte[] other) {
+    int kept = whole.remaining() - body.remaining();
+    return ByteBuffer.allocate(kept + other.length)
+        .put(whole.slice(whole.position(), kept))
+        .put(other)
+        .array();
   }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.schema.value;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
@@ -7,16 +8,16 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.UnsafeByteOperations;
+import io.barnabas.schema.encode.EncodingBudget;
+import io.barnabas.schema.encode.EncodingException;
+import io.barnabas.schema.encode.PayloadEncoder;
 import io.barnabas.schema.protobuf.MessageIndexes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Reads values by a Protobuf message, with or without the number of a registry before them. Fields
@@ -28,12 +29,12 @@ public final class ProtobufDecoder implements ValueDecoder {
   private final Descriptor type;
 
   /** All that the schema's files have, by their full names. */
-  private final Map<String, Descriptor> known = new HashMap<>();
+  private final Map<String, Descriptor> known;
 
   /** Reads messages of that type, or of the one in its file that a registry's header names. */
   public ProtobufDecoder(Descriptor type) {
     this.type = type;
-    learn(type.getFile(), new HashSet<>());
+    this.known = PayloadEncoder.messagesOf(List.of(type.getFile()));
   }
 
   /**
@@ -54,7 +55,6 @@ public final class ProtobufDecoder implements ValueDecoder {
                 .toArray(FileDescriptor[]::new);
         FileDescriptor built = FileDescriptor.buildFrom(file, imports);
         files.put(file.getName(), built);
-        built.getMessageTypes().forEach(this::learn);
         if (!file.getPackage().equals("google.protobuf")) {
           types.addAll(built.getMessageTypes());
         }
@@ -62,6 +62,7 @@ public final class ProtobufDecoder implements ValueDecoder {
     } catch (DescriptorValidationException e) {
       throw new IOException("this schema is not complete: " + e.getMessage(), e);
     }
+    known = PayloadEncoder.messagesOf(files.values());
     Descriptor wanted =
         message.isEmpty() && types.size() == 1 ? types.getFirst() : known.get(message);
     if (wanted == null) {
@@ -72,36 +73,46 @@ public final class ProtobufDecoder implements ValueDecoder {
     this.type = wanted;
   }
 
-  private void learn(FileDescriptor file, Set<String> seen) {
-    if (seen.add(file.getName())) {
-      file.getMessageTypes().forEach(this::learn);
-      file.getDependencies().forEach(imported -> learn(imported, seen));
-    }
-  }
+  /** A message, and the type that its header names. */
+  public record Typed(Descriptor type, ByteBuffer body) {}
 
-  private void learn(Descriptor message) {
-    known.put(message.getFullName(), message);
-    message.getNestedTypes().forEach(this::learn);
-  }
-
-  @Override
-  public byte[] jsonOf(ByteBuffer value) throws IOException {
+  private Typed typed(ByteBuffer value) {
     // No Protobuf message begins with a zero: there is no field of that number.
     if (!Framing.isOn(value)) {
-      return read(type, value);
+      return new Typed(type, value);
     }
     ByteBuffer body = Framing.without(value);
     MessageIndexes indexes = MessageIndexes.take(body, type.getFile());
     List<Descriptor> indexed = indexes == null ? List.of() : indexes.in(type.getFile());
-    return read(indexed.isEmpty() ? type : indexed.getFirst(), body);
+    return new Typed(indexed.isEmpty() ? type : indexed.getFirst(), body);
   }
 
-  /** Reads a message of one of the schema's types, with nothing before it. */
-  public byte[] read(Descriptor written, ByteBuffer message) throws IOException {
+  @Override
+  public byte[] jsonOf(ByteBuffer value) throws IOException {
+    return read(typed(value));
+  }
+
+  @Override
+  public byte[] replace(ByteBuffer original, JsonNode value, EncodingBudget budget)
+      throws EncodingException {
+    return replace(original, typed(original), value, budget);
+  }
+
+  public byte[] replace(ByteBuffer whole, Typed original, JsonNode value, EncodingBudget budget)
+      throws EncodingException {
+    return Framing.replace(
+        whole, original.body(), PayloadEncoder.encode(original.type(), known, value, budget));
+  }
+
+  /** Reads a message of one of the schema's types. Any but the decoder's own type is named. */
+  public byte[] read(Typed message) throws IOException {
+    Descriptor written = message.type();
     try {
-      return JSON.writeValueAsBytes(
+      Object json =
           new ProtobufJson(known, new DecodedSize())
-              .read(written, UnsafeByteOperations.unsafeWrap(message.duplicate()), 0));
+              .read(written, UnsafeByteOperations.unsafeWrap(message.body().duplicate()), 0);
+      return JSON.writeValueAsBytes(
+          written.equals(type) ? json : ProtobufJson.named(written.getFullName(), written, json));
     } catch (RuntimeException e) {
       throw new IOException(String.valueOf(e.getMessage()), e);
     }

@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
+import io.barnabas.schema.encode.WellKnownTypes;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -34,14 +35,18 @@ record ProtobufJson(Map<String, Descriptor> types, DecodedSize size) {
   private @Nullable Object of(Message message, int depth) throws IOException {
     Descriptor type = message.getDescriptorForType();
     return switch (type.getFile().getPackage().equals("google.protobuf") ? type.getName() : "") {
-      case "Timestamp" ->
-          Instant.ofEpochSecond((long) raw(message, 1), (int) raw(message, 2)).toString();
-      case "Duration" ->
-          BigDecimal.valueOf((long) raw(message, 1))
-                  .add(BigDecimal.valueOf((int) raw(message, 2), 9))
-                  .stripTrailingZeros()
-                  .toPlainString()
-              + "s";
+      case "Timestamp" -> {
+        long seconds =
+            Math.clamp((long) raw(message, 1), Long.MIN_VALUE >> 10, Long.MAX_VALUE >> 10);
+        yield textOrFields(
+            message, Instant.ofEpochSecond(seconds, (int) raw(message, 2)).toString(), depth);
+      }
+      case "Duration" -> {
+        BigDecimal seconds =
+            BigDecimal.valueOf((long) raw(message, 1))
+                .add(BigDecimal.valueOf((int) raw(message, 2), 9));
+        yield textOrFields(message, seconds.stripTrailingZeros().toPlainString() + "s", depth);
+      }
       case "DoubleValue",
           "FloatValue",
           "Int64Value",
@@ -59,11 +64,18 @@ record ProtobufJson(Map<String, Descriptor> types, DecodedSize size) {
         yield kind == null ? null : valueOf(message, kind, depth);
       }
       case "FieldMask" ->
-          ((List<?>) raw(message, 1))
-              .stream().map(String::valueOf).collect(Collectors.joining(","));
+          textOrFields(
+              message,
+              ((List<?>) raw(message, 1))
+                  .stream().map(String::valueOf).collect(Collectors.joining(",")),
+              depth);
       case "Any" -> unpacked((String) raw(message, 1), (ByteString) raw(message, 2), depth);
       default -> fieldsOf(message, depth);
     };
+  }
+
+  private Object textOrFields(Message message, String text, int depth) throws IOException {
+    return WellKnownTypes.isExact(message, text) ? text : fieldsOf(message, depth);
   }
 
   private static Object raw(Message message, int number) {
@@ -73,9 +85,14 @@ record ProtobufJson(Map<String, Descriptor> types, DecodedSize size) {
   private Map<Object, @Nullable Object> unpacked(String url, ByteString bytes, int depth)
       throws IOException {
     Descriptor type = types.get(url.substring(url.lastIndexOf('/') + 1));
-    Object content = type == null ? base64(bytes) : read(type, bytes, depth + 1);
-    Map<Object, @Nullable Object> fields = new LinkedHashMap<>(Map.of("@type", url));
-    if (content instanceof Map<?, ?> inner && !url.contains("/google.protobuf.")) {
+    return named(url, type, type == null ? base64(bytes) : read(type, bytes, depth + 1));
+  }
+
+  /** Adds a type's name to the JSON of its message. */
+  static Map<Object, @Nullable Object> named(
+      String name, @Nullable Descriptor type, @Nullable Object content) {
+    Map<Object, @Nullable Object> fields = new LinkedHashMap<>(Map.of(WellKnownTypes.TYPE, name));
+    if (type != null && !WellKnownTypes.hasOwnForm(type) && content instanceof Map<?, ?> inner) {
       fields.putAll(inner);
     } else {
       fields.put("value", content);

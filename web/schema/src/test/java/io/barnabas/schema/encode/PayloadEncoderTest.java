@@ -18,6 +18,7 @@ import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.limit.InvalidSchemaException;
 import java.io.ByteArrayInputStream;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -26,6 +27,8 @@ import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.io.DecoderFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Checks encoded payloads by reading them with each format's own library. Single quotes stand for
@@ -72,7 +75,7 @@ class PayloadEncoderTest {
   }
 
   private static byte[] encode(ParsedSchema schema, String value) throws Exception {
-    return new PayloadEncoder(schema)
+    return new PayloadEncoder(schema, true)
         .encode(JSON.readTree(value.replace('\'', '"')), new EncodingBudget(10_000));
   }
 
@@ -118,7 +121,7 @@ class PayloadEncoderTest {
             "{'i':1,'b':'\\u0100'}", ".b: expected bytes",
             "{'i':1,'e':'A'}", ".e: expected {\"BRANCH\"",
             "{'i':1,'e':'\\ud83c'}", ".e: the string has an unpaired surrogate",
-            "{'i':1,'a':[null,{'i':1,'f':'a'}]}", ".a[1].f: expected 2 bytes")
+            "{'i':1,'a':[null,{'i':1,'f':'YQ=='}]}", ".a[1].f: expected 2 bytes")
         .forEach((value, message) -> assertThat(refusal(schema, value)).startsWith(message));
   }
 
@@ -135,7 +138,61 @@ class PayloadEncoderTest {
         .isEqualTo(encode(schema, "{'old':7}"));
     assertThatThrownBy(() -> skipping.encode(JSON.readTree("{\"A\":7}"), budget))
         .hasMessage("not a field of R");
-    assertThat(refusal(schema, "{'a':7,'z':1}")).startsWith(".z: not a field");
+    assertThatThrownBy(
+            () -> new PayloadEncoder(schema).encode(JSON.readTree("{\"a\":7,\"z\":1}"), budget))
+        .hasMessage("not a field of R");
+  }
+
+  /**
+   * The console's result, then the proxy's; a word in place of the bytes is part of the refusal.
+   */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          decimal          | 12.34                        | 0404d2     | 0404d2
+          decimal          | '12.34'                      | 0404d2     | 0404d2
+          decimal          | 12.3400                      | 0404d2     | 0404d2
+          decimal          | 12                           | 0404b0     | 0404b0
+          decimal          | '12'                         | 0404b0     | without quotes
+          decimal          | '\\u0004\\u00d2'               | a decimal  | 0404d2
+          decimal          | '12,34'                      | a decimal  | a decimal
+          decimal          | '1,5'                        | a decimal  | a decimal
+          decimal          | '.5'                         | a decimal  | a decimal
+          decimal          | ''                           | a decimal  | a decimal
+          decimal          | 'USD12'                      | a decimal  | a decimal
+          decimal          | '1.5%'                       | a decimal  | a decimal
+          decimal          | 12.345                       | 2 after    | 2 after
+          decimal          | 1e999999999                  | 7 digits   | 7 digits
+          bytes            | {'base64':'/wA='}            | 04ff00     | 04ff00
+          bytes            | 'abcd'                       | 0669b71d   | 0861626364
+          bytes            | 'hello'                      | Base64     | 0a68656c6c6f
+          timestamp-millis | '1970-01-01T01:00:01+01:00'  | d00f       | d00f
+          timestamp-millis | 1000                         | d00f       | d00f
+          timestamp-millis | '1970-01-01T00:00:01'        | such as    | such as
+          timestamp-millis | '1970-01-01T00:00:01.0001Z'  | such as    | such as
+          """)
+  void anAvroValueMeansOneThingOrIsRefused(
+      String type, String value, String ofConsole, String ofProxy) throws Exception {
+    ParsedSchema schema =
+        parse(
+            SchemaType.AVRO,
+            "['null',{'type':'%s','logicalType':'%s','precision':9,'scale':2}]"
+                .formatted(type.startsWith("time") ? "long" : "bytes", type));
+    for (boolean isForProxy : List.of(false, true)) {
+      String outcome;
+      try {
+        byte[] bytes =
+            new PayloadEncoder(schema, isForProxy)
+                .encode(JSON.readTree(value.replace('\'', '"')), new EncodingBudget(100));
+        outcome = HexFormat.of().formatHex(bytes, 1, bytes.length);
+      } catch (EncodingException e) {
+        outcome = e.getMessage();
+      }
+      assertThat(outcome).contains(isForProxy ? ofProxy : ofConsole);
+    }
   }
 
   @Test
@@ -232,7 +289,8 @@ class PayloadEncoderTest {
   void aMessageThatOnlyHasTheNameOfAnyIsRefused() throws Exception {
     String text = "syntax='proto3'; package google.protobuf; message Any { int32 type_url = 1; }";
     assertThat(
-            refusal(parse(SchemaType.PROTOBUF, text), "{'@type':'google.protobuf.Any','value':{}}"))
+            refusal(
+                parse(SchemaType.PROTOBUF, text), "{'@type':'t/google.protobuf.Any','value':{}}"))
         .contains("expected an integer");
   }
 

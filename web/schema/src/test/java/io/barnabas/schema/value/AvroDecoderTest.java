@@ -42,7 +42,8 @@ class AvroDecoderTest {
           {'type':'fixed','name':'U','size':16,'logicalType':'uuid'} | 00112233445566778899aabbccddeeff | '00112233-4455-6677-8899-aabbccddeeff'
           {'type':'fixed','name':'D','size':12,'logicalType':'duration'} | 01000000 02000000 ffffffff | {'months': 1, 'days': 2, 'milliseconds': 4294967295}
           {'type':'fixed','name':'F','size':2} | ff00 | '/wA='
-          'bytes' | 04 ff00 | '/wA='
+          'bytes' | 04 ff00 | {'base64': '/wA='}
+          ['int','long'] | 02 02 | {'long': 1}
           'string' | 0c e58c97e4baac | '北京'
           'long' | ffffffffffffffffff01 | -9223372036854775808
           'float' | cdcccc3d | 0.1

@@ -88,9 +88,11 @@ const AddChannel = ({ onDone }) => {
   const [mail, setMail] = useState(noMail);
   const [secret, setSecret] = useState('');
   const [written, setWritten] = useState(language);
+  const [isBusy, setBusy] = useState(false);
   const isMail = kind === 'EMAIL';
   const add = async (event) => {
     event.preventDefault();
+    setBusy(true);
     try {
       await send('POST', '/api/alerts/channels', {
         kind,
@@ -105,6 +107,7 @@ const AddChannel = ({ onDone }) => {
     } catch (error) {
       tell(error.message, 'bad');
     }
+    setBusy(false);
   };
   return html`
     <form class="stack" onSubmit=${add}>
@@ -116,7 +119,7 @@ const AddChannel = ({ onDone }) => {
         ${kind === 'DINGTALK' && html`<input name="secret" type="password" autocomplete="new-password" placeholder=${t('Signing secret')} aria-label=${t('Signing secret')} value=${secret} onInput=${(event) => setSecret(event.target.value)} />`}
         <select aria-label=${t('Language of the alerts')} value=${written} onChange=${(event) => setWritten(event.target.value)}>
           <option value="en">English</option><option value="zh">中文</option></select>
-        <button class="button" disabled=${isMail ? !mail.to || !mail.server : !url}>${t('Add')}</button>
+        <button class="button" disabled=${isBusy || (isMail ? !mail.to || !mail.server : !url)}>${t('Add')}</button>
       </div>
       ${isMail && html`<${MailFields} mail=${mail} onChange=${setMail} />`}
     </form>`;
@@ -137,7 +140,7 @@ const Alert = ({ alert, act }) => html`
     <div class="grow"><a href=${placeOf(alert)}><b>${textOf(alert)}</b></a> <span class="soft">${t('Started {ago}.', { ago: ago(alert.sinceMs) })}</span></div>
     ${alert.isSilent
       ? html`<span class="tag">${t('silenced')}</span>`
-      : session.value.isAdministrator && html`<button class="button quiet" onClick=${() => silence(act, alert.name, dayMs)}>${t('Silence for a day')}</button>`}
+      : act && session.value.isAdministrator && html`<button class="button quiet" onClick=${() => silence(act, alert.name, dayMs)}>${t('Silence for a day')}</button>`}
   </div>`;
 
 /** @param {{channel: {id: number, kind: string, url: string}, delivery: {waiting: number, failure: string}, act: Act}} row */
@@ -226,12 +229,13 @@ export const Alerts = () => {
   const act = actor(state.reload);
   return html`
     <${Head} title=${t('Alerts')} tip=${t('Quorum, brokers, partitions, disks and consumer lag are checked whether this page is open or not.')} />
-    <${Loaded} of=${state}>${({ alerts, folded, channels, deliveries, silences, thresholds, recent, isCurrent }) => html`
+    <${Loaded} of=${state}>${({ alerts, folded, elsewhere, channels, deliveries, silences, thresholds, recent, isCurrent }) => html`
       <div class="stack">
         ${alerts.map((alert) => html`<${Alert} key=${alert.name} alert=${alert} act=${act} />`)}
         ${folded.map((fold) => html`<${Fold} key=${fold.kind} fold=${fold} />`)}
+        ${elsewhere.map((alert) => html`<${Alert} alert=${alert} />`)}
         ${!isCurrent && html`<div class="notice"><span class="dot warn"></span><div>${t('The health of the cluster could not be checked.')}</div></div>`}
-        ${isCurrent && !state.stale && !alerts.length && !folded.length && html`<div class="notice plain"><span class="dot good"></span><div>${t('No active alerts.')}</div></div>`}
+        ${isCurrent && !state.stale && !alerts.length && !folded.length && !elsewhere.length && html`<div class="notice plain"><span class="dot good"></span><div>${t('No active alerts.')}</div></div>`}
         ${session.value.isAdministrator && html`
           <section class="card"><header><h2><${Tip} text=${t('Each node posts its own alerts. So that any survivor can, set console.alert.channels on every node, or give them one history database.')}>
             ${t('Alert channels')}<//></h2></header><div class="body stack">

@@ -1,6 +1,6 @@
-import { useState } from '../lib/hooks.js';
+import { useLayoutEffect, useState } from '../lib/hooks.js';
 import { query, useData } from '../api.js';
-import { Input, TimeFilter, useTyped } from '../form.js';
+import { Check, Input, TimeFilter, useTyped } from '../form.js';
 import { duration, fullTime, number, quoted } from '../format.js';
 import { t } from '../text.js';
 import { topicOf, trimmed } from '../typed.js';
@@ -12,7 +12,7 @@ import { useCurrent } from './current.js';
  * @typedef {{ nowMs: number, count: number, oldestMs: number, completeMs: number, partialMs: number }} Summary
  * @typedef {{ timeMs: number, isComplete: boolean }} Point
  * @typedef {{ count: number, shown: string[] }} Lines
- * @typedef {{ summary: Summary, points: Point[], gaps: Lines, troubles: Lines }} Status
+ * @typedef {{ summary: Summary, points: Point[], gaps: Lines, troubles: Lines, hasDynamicQuorum: boolean }} Status
  */
 
 /** @param {{ title: string, lines: Lines, kind: string }} props */
@@ -29,8 +29,9 @@ const Command = ({ title, words, children }) => html`
   <div class="command"><h3>${title}</h3><div class="fields">${children}</div>
     ${words.every(Boolean) ? html`<code>${words.map(quoted).join(' ')}</code>` : html`<p class="soft small">${t('Fill in the fields to get the command.')}</p>`}</div>`;
 
-/** @param {{ point: Point, brokers: { id: number, address: string, rack: string | null }[] }} props */
-const Commands = ({ point: { timeMs, isComplete }, brokers }) => {
+/** @param {{ point: Point, hasDynamicQuorum: boolean, brokers: { id: number, address: string, rack: string | null }[] }} props */
+const Commands = ({ point: { timeMs, isComplete }, hasDynamicQuorum, brokers }) => {
+  const [isDynamic, setDynamic] = useState(hasDynamicQuorum);
   const [clusterId] = useState(newClusterId);
   const config = useTyped('config/server.properties', trimmed);
   const topic = useTyped('', topicOf);
@@ -38,6 +39,7 @@ const Commands = ({ point: { timeMs, isComplete }, brokers }) => {
   const server = useTyped(brokers.find(({ address }) => address)?.address ?? '', trimmed);
   const ids = useTyped(brokers.map(({ id, rack }) => (rack ? `${id}:${rack}` : id)).join(), (typed) => typed.split(/[\s,]+/).filter(Boolean).join());
   const restore = ['bin/barnabas', 'restore', '-c', config.value, '--at', new Date(timeMs).toISOString(), ...(isComplete ? [] : ['--allow-gaps'])];
+  const whole = [...restore, '--cluster-id', clusterId, '--brokers', ids.value];
   const oneTopic = ['--topic', topic.value, '--as', `${topic.value?.slice(0, 240)}-restored`, '--bootstrap-server', server.value, ...(client.value ? ['--command-config', client.value] : [])];
   return html`
     <section class="card"><header><h2>${t('Restore to {time}', { time: fullTime(timeMs) })}</h2></header>
@@ -47,15 +49,26 @@ const Commands = ({ point: { timeMs, isComplete }, brokers }) => {
         <${Command} title=${t('One topic, beside the live one')} words=${[...restore, ...oneTopic]}>
           <${Input} of=${topic} name="topic" label=${t('Topic')} /><${Input} of=${server} name="server" label=${t('Bootstrap servers')} />
           <${Input} of=${client} name="client" label=${t('Client properties file, for TLS or SASL')} /><//>
-        <${Command} title=${t('The whole cluster: the same command on each new node')} words=${[...restore, '--cluster-id', clusterId, '--brokers', ids.value]}>
-          <${Input} of=${ids} name="brokers" label=${t('Broker ids of the new cluster')} /><//>
+        <${Command} title=${isDynamic ? t('The whole cluster: on one new controller') : t('The whole cluster: the same command on each new node')} words=${[...whole, ...(isDynamic ? ['--standalone'] : [])]}>
+          <${Input} of=${ids} name="brokers" label=${t('Broker ids of the new cluster')} />
+          <${Check} name="dynamic" checked=${isDynamic} onChange=${setDynamic}>${t('The new nodes use controller.quorum.bootstrap.servers')}<//><//>
+        ${isDynamic && html`<${Command} title=${t('Then on each other new node')} words=${whole} />`}
       </div></section>`;
 };
 
-/** @param {{ status: Status, until: string, onUntil: (ms: string) => void }} props */
-const Points = ({ status: { summary, points }, until, onUntil }) => {
-  // Keep the selection when new restore points arrive, so that a command does not change while it is being copied.
-  const [chosen, choose] = useState(points.find((point) => point.isComplete) ?? points[0]);
+/** @param {{ status: Status, until: string, isCurrent: boolean, onUntil: (ms: string) => void }} props */
+const Points = ({ status: { summary, points, hasDynamicQuorum }, until, isCurrent, onUntil }) => {
+  const newest = points.find((point) => point.isComplete) ?? points[0];
+  // New restore points keep the selection, so that a command does not change while it is being copied. Another time does not.
+  const [selection, select] = useState({ until, point: newest });
+  useLayoutEffect(() => {
+    if (isCurrent && selection.until !== until) {
+      select({ until, point: newest });
+    }
+  });
+  const chosen = selection.point;
+  /** @param {Point} point */
+  const choose = (point) => select({ until, point });
   const nodes = useData('/api/brokers', 0, true);
   const lastMs = points.at(-1)?.timeMs ?? -1;
   /** @param {number} ms */
@@ -66,7 +79,7 @@ const Points = ({ status: { summary, points }, until, onUntil }) => {
       <div><dt>${t('Restore points')}</dt><dd>${number(summary.count)}</dd></div>
       <div><dt>${t('Age of the oldest')}</dt><dd>${age(summary.oldestMs)}</dd></div>
     </dl>
-    ${chosen && (nodes.data || nodes.error) && html`<${Commands} point=${chosen} brokers=${nodes.data?.brokers ?? []} />`}
+    ${chosen && (nodes.data || nodes.error) && html`<${Commands} point=${chosen} hasDynamicQuorum=${hasDynamicQuorum} brokers=${nodes.data?.brokers ?? []} />`}
     <section class="card">
       <header><h2>${t('Restore points')}</h2>
         <div class="row">
@@ -84,13 +97,30 @@ const Points = ({ status: { summary, points }, until, onUntil }) => {
     </section>`;
 };
 
+/** A folder may be typed as its path. @param {string} typed */
+const storeUrlOf = (typed) => {
+  const text = trimmed(typed);
+  if (/^[a-z]:[\\/]/i.test(text)) {
+    return encodeURI(`file:///${text.replaceAll('\\', '/')}`);
+  }
+  const path = text.replace(/^file:\/*(?=\/)/, '');
+  if (path.startsWith('/') && !/^file:\/\/[^/]/.test(text)) {
+    return `file://${path === text ? path.split('/').map(encodeURIComponent).join('/') : path.replaceAll(' ', '%20')}`;
+  }
+  if (!/^(s3|azure|gs|oss):\/\/[a-z0-9][a-z0-9._-]+(\/[\w./-]*)?$/.test(text)) {
+    throw new Error(t('Type a URL that begins with s3://, azure://, gs:// or oss://, or the absolute path of a folder.'));
+  }
+  return text;
+};
+
 const Empty = () => {
   const [key] = useState(() => btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(32)))));
-  const url = useTyped('', trimmed);
+  const url = useTyped('', storeUrlOf);
   return html`
     <div class="card"><div class="body stack command">
       <p>${t('No restore points found. To turn on backup, type the URL of a bucket, and give all brokers the settings that appear.')}</p>
-      <${Input} of=${url} name="url" label="remote.storage.url" placeholder="s3://my-bucket" />
+      <${Input} of=${url} name="url" label="remote.storage.url" placeholder="s3://my-bucket"
+        note=${t('Create the bucket or folder first, so that every broker can write to it. Without it, a new broker does not start.')} />
       ${url.value && html`<code>remote.storage.url=${url.value}<br />remote.backup.enable=true<br />remote.backup.key=${key}</code>
         <p class="soft">${t('Your browser has just made this key. Keep a copy outside the cluster: a restore needs it.')}</p>`}
     </div></div>`;
@@ -98,9 +128,10 @@ const Empty = () => {
 
 export const Backup = () => {
   const [until, setUntil] = useState('');
+  const loaded = useCurrent(query('/api/backup', { until }), 15000);
   return html`
     <${Head} title=${t('Backup')} tip=${t('A restore point has the whole cluster at one moment. A partial one lacks some partitions, or their newest records.')} />
-    <${Loaded} of=${useCurrent(query('/api/backup', { until }), 15000)}>${(/** @type {Status} */ status) => {
+    <${Loaded} of=${loaded}>${(/** @type {Status} */ status) => {
       const { count, completeMs, partialMs } = status.summary;
       const gaps = html`<${Notice} title=${t('The partial point of {time} lacks:', { time: fullTime(partialMs) })} lines=${status.gaps} kind="warn" />`;
       return html`
@@ -108,7 +139,7 @@ export const Backup = () => {
           <${Notice} title=${count < 0 ? t('The bucket could not be listed.') : t('Problems')} lines=${status.troubles} kind="bad" />
           ${partialMs > completeMs && gaps}
           ${count === 0 && html`<${Empty} />`}
-          ${count > 0 && html`<${Points} status=${status} until=${until} onUntil=${setUntil} />`}
+          ${count > 0 && html`<${Points} status=${status} until=${until} isCurrent=${loaded.isCurrent} onUntil=${setUntil} />`}
           ${partialMs <= completeMs && gaps}
         </div>`;
     }}<//>`;

@@ -1,4 +1,4 @@
-import { brief, duration, number } from '../format.js';
+import { duration, number } from '../format.js';
 import { Column, ListFilter, ListSearch, Table, useList } from '../list.js';
 import { t } from '../text.js';
 import { Bar, follow, Head, html } from '../ui.js';
@@ -22,7 +22,7 @@ export const trends = {
 };
 
 /** Without a committed offset the lag is unknown, not 0. */
-export const Lag = ({ of: { lag, isComplete } }) => html`${lag < 0 ? '–' : brief(lag)}${!isComplete && html` <span class="tag bad">${t('incomplete')}</span>`}`;
+export const Lag = ({ of: { lag, isComplete } }) => html`${lag < 0 ? '–' : number(lag)}${!isComplete && html` <span class="tag bad">${t('incomplete')}</span>`}`;
 
 /** A lag of transaction markers alone has no age. */
 export const timeLagOf = ({ lagMs }) => (lagMs > 0 ? duration(lagMs) : '–');

@@ -167,15 +167,17 @@ export const Messages = ({ topic, scheduleTarget, partitions, formats }) => {
   const [draft, setDraft] = useState(null);
   const [copied, setCopied] = useState(null);
   const found = useMessages(topic, asked);
+  const textFor = (place) => (place === 'exactKey' ? typed : typed.trim());
   const change = (changed) => {
     setOpen(null);
-    setQuery({ ...withoutAuto(formats.values), ...changed });
+    // Every filter applies the text that is in the field.
+    setQuery({ ...withoutAuto(formats.values), text: textFor(changed.in ?? asked.in), ...changed });
   };
   const from = (value) =>
     change({ from: value, at: value === 'offset' ? '0' : value === 'time' ? String((Math.floor(Date.now() / 60000) - 60) * 60000) : '' });
   const search = (event) => {
     event.preventDefault();
-    const text = asked.in === 'exactKey' ? typed : typed.trim();
+    const text = textFor(asked.in);
     text === asked.text ? found.again() : change({ text });
   };
   const undecoded = found.messages?.map(({ key, value }) => value.undecoded ?? key.undecoded).find(Boolean);

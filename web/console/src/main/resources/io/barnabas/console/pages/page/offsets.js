@@ -19,8 +19,13 @@ const targets = [['earliest', t('Earliest')], ['latest', t('Latest')], ['time', 
 const show = (changes) => {
   /** @param {number} sign */
   const moved = (sign) => number(changes.reduce((sum, { before, after }) => sum + (before < 0 ? 0 : Math.max(0, sign * (after - before))), 0));
+  /** @param {Change[]} some */
+  const lag = (some) => number(some.reduce((sum, change) => sum + change.lag, 0));
+  const fresh = changes.filter(({ before }) => before < 0);
   return html`
-    <${Effect}>${t('Partitions: {n}. Messages that are read again: {back}. Messages that are skipped: {ahead}.', { n: number(changes.length), back: moved(-1), ahead: moved(1) })}<//>
+    <${Effect}>${t('Partitions: {n}. Messages that are read again: {back}. Messages that are skipped: {ahead}.', { n: number(changes.length), back: moved(-1), ahead: moved(1) })}${' '}
+      ${fresh.length > 0 && t('Partitions without an offset: {n}, with {lag} messages to read. Their earlier messages are skipped.', { n: number(fresh.length), lag: lag(fresh) })}${' '}
+      <b>${t('Messages to read afterwards: {lag}.', { lag: lag(changes) })}</b><//>
     <div class="scroll preview-rows"><table class="preview-table">
       <thead><tr><th>${t('Partition')}</th><th class="num">${t('Committed offset')}</th><th class="num">${t('New offset')}</th><th class="num">${t('Lag')}</th></tr></thead>
       <tbody>${changes.map((row) => html`

@@ -59,6 +59,7 @@ const unknowns = {
   TOPICS: t('Topics and partitions could not be read in time.'),
   LOG_DIRECTORIES: t('Not every broker reported its log directories.'),
   GROUPS: t('Consumer groups could not be read in time.'),
+  NODES: t('Not every node reported its alerts.'),
   LAG: t('The lag of some groups is unknown.'),
 };
 
@@ -161,12 +162,12 @@ const Content = ({ data, isStale }) => {
             value: rate(topic.perSecond),
           }))} />
         <${Ranking} title=${t('Consumer lag')} empty=${lacks('GROUPS') || lacks('LAG') ? t('unknown') : t('No lag in consumer groups with committed offsets.')} all="/groups"
-          rows=${data.behind.toSorted((a, b) => b.lag - a.lag).map((group) => ({
+          rows=${data.behind.map((group) => ({
             name: group.id,
             href: `/groups/${encodeURIComponent(group.id)}`,
             part: group.lag / most(data.behind, (one) => one.lag),
             kind: 'warn',
-            value: brief(group.lag),
+            value: number(group.lag),
           }))} />
         <${Ranking} title=${t('Largest topics')} empty=${lacksSizes ? t('unknown') : t('No data.')} all="/topics?sort=bytes&down=true"
           rows=${data.largest.map((topic) => ({

@@ -1,5 +1,5 @@
 import { useState } from '../lib/hooks.js';
-import { send } from '../api.js';
+import { query, send } from '../api.js';
 import { number } from '../format.js';
 import { ListSearch, Pager, useList } from '../list.js';
 import { t } from '../text.js';
@@ -10,8 +10,8 @@ import { GroupState } from './groups.js';
 
 /**
  * @typedef {{ inFlight: number, retrying: number, archiving: number, isBlocked: boolean }} Deliveries
- * @typedef {{ topic: string, partition: number, lag: number, deliveries?: Deliveries }} Partition
- * @typedef {{ topic: string, exists: boolean, unsent: number }} DeadLetters
+ * @typedef {{ topic: string, partition: number, lag: number, startOffset: number, deliveries?: Deliveries }} Partition
+ * @typedef {{ topic: string, exists: boolean, unsent: number, isComplete: boolean }} DeadLetters
  * @typedef {{ group: string, state: string, members: number, topics: string[], total: number, rows: Partition[], deadLetters?: DeadLetters, failure: string }} Queue
  */
 
@@ -35,18 +35,22 @@ const Partitions = ({ partitions }) => html`
       <th class="num"><${Tip} text=${t('Waiting for a first delivery.')}>${t('Available')}<//></th>
       <th class="num"><${Tip} text=${t('Delivered to a member, and not yet acknowledged.')}>${t('Acquired')}<//></th>
       <th class="num"><${Tip} text=${t('Released or timed out, and available for another delivery.')}>${t('Released')}<//></th>
-      <th class="num"><${Tip} text=${t('Waiting to be written to the dead-letter topic.')}>${t('Archiving')}<//></th></tr></thead>
+      <th class="num"><${Tip} text=${t('Waiting to be written to the dead-letter topic.')}>${t('Archiving')}<//></th>
+      <th class="num"><${Tip} text=${t('The offset that holds the group back.')}>${t('Oldest unfinished')}<//></th></tr></thead>
     <tbody>${partitions.map((one) => html`
       <tr key=${`${one.topic}-${one.partition}`}><td>${link(one.topic)}</td><td class="num">${one.partition}</td>
         <td class="num">${count(one.lag)}</td><td class="num">${count(waiting(one))}</td>
         <td class="num">${count(one.deliveries?.inFlight)}</td><td class="num">${count(one.deliveries?.retrying)}</td>
-        <td class="num">${one.deliveries?.isBlocked && html`<span class="tag bad">${t('blocked')}</span> `}${count(one.deliveries?.archiving)}</td></tr>`)}</tbody>
+        <td class="num">${one.deliveries?.isBlocked && html`<span class="tag bad">${t('blocked')}</span> `}${count(one.deliveries?.archiving)}</td>
+        <td class="num">${one.lag > 0 && one.startOffset >= 0
+          ? html`<a class="ref" href=${query(`/topics/${encodeURIComponent(one.topic)}`, { from: 'offset', at: one.startOffset, partition: one.partition })}>${number(one.startOffset)}</a>`
+          : '–'}</td></tr>`)}</tbody>
   </table></div>`;
 
 /** @param {{ dead: DeadLetters, onResend: () => void }} props */
 const Dead = ({ dead, onResend }) => (dead.exists
-  ? html`<div class="row"><span>${t('Dead letters: {n}', { n: count(dead.unsent) })}</span>${link(dead.topic)}
-      ${dead.unsent > 0 && html`<button class="button" onClick=${onResend}>${t('Resend…')}</button>`}</div>`
+  ? html`<div class="row"><span>${t('Dead letters: {n}', { n: `${dead.isComplete ? '' : '≥ '}${count(dead.unsent)}` })}</span>${link(dead.topic)}
+      ${(dead.unsent > 0 || !dead.isComplete) && html`<button class="button" onClick=${onResend}>${t('Resend…')}</button>`}</div>`
   : html`<span class="tag bad">${t('The dead-letter topic {topic} does not exist', { topic: dead.topic })}</span>`);
 
 /** @param {string} group */

@@ -19,9 +19,12 @@ import { Note } from './gaps.js';
 const pathOf = (topic, message) =>
   `/api/topics/${encodeURIComponent(topic)}/messages${message ? `/${message.partition}/${message.offset}` : ''}`;
 
+/** @param {Payload} [payload] */
+const hasSchema = (payload) => !!payload?.note.startsWith('read by ');
+
 /** Whether the format turns the shown text back into the same bytes. @param {Payload} payload @param {string} format */
 const isEditable = (payload, format) =>
-  (payload.kind !== 'binary' || format === 'hex') && !payload.isCut && !payload.note && !(format === 'string' && payload.text.includes('\ufffd'));
+  (payload.kind !== 'binary' || format === 'hex') && !payload.isCut && (!payload.note || hasSchema(payload)) && !(format === 'string' && payload.text.includes('\ufffd'));
 
 /** @param {Header} header */
 const lineOf = ({ name, value }) =>
@@ -64,10 +67,12 @@ export const SendDialog = ({ topic, scheduleTarget, partitions, formats, origina
   const partition = chosen === '' ? null : Number(chosen);
   /** @type {string[]} */
   const subjects = useData(`/api/topics/${encodeURIComponent(consumedFrom)}/subjects`, 0, true).data?.subjects ?? [];
-  /** @param {string} subject @param {string} format */
-  const encoding = (subject, format) => {
-    const hasSchema = ['auto', 'schema'].includes(format) && subjects.includes(subject);
-    return !isPlain && hasSchema
+  /** @param {string} subject @param {string} format @param {Payload} [edited] */
+  const encoding = (subject, format, edited) => {
+    if (!isPlain && hasSchema(edited)) {
+      return t('JSON, serialized with the original’s schema.');
+    }
+    return !isPlain && ['auto', 'schema'].includes(format) && subjects.includes(subject)
       ? t('JSON, serialized with the latest schema of {subject}.', { subject })
       : t('Serialized as: {format}', { format: formatNames[isPlain || format === 'auto' ? 'string' : format] });
   };
@@ -106,9 +111,9 @@ export const SendDialog = ({ topic, scheduleTarget, partitions, formats, origina
       <${Field} name=${t('Partition')}><select name="partition" value=${chosen} onChange=${(/** @type {Typing} */ event) => setChosen(event.target.value)}>
         <option value="">${original && key === null ? t('As the original ({partition})', { partition: original.partition }) : t('Automatic')}</option>
         ${Array.from({ length: partitions }, (_, one) => html`<option value=${String(one)}>${one}</option>`)}</select><//>
-      <${Field} name=${t('Key')} tip=${t('Empty means null. Its hash chooses the partition, unless you choose one.')} note=${isKeyKept ? kept : encoding(`${consumedFrom}-key`, formats.keyFormat)}>
+      <${Field} name=${t('Key')} tip=${t('Empty means null. Its hash chooses the partition, unless you choose one.')} note=${isKeyKept ? kept : encoding(`${consumedFrom}-key`, formats.keyFormat, original?.key)}>
         <input name="key" disabled=${isKeyKept} value=${key ?? original?.key.text ?? ''} onInput=${(/** @type {Typing} */ event) => setKey(event.target.value)} /><//>
-      <${Field} name=${t('Value')} note=${isValueKept ? kept : encoding(`${consumedFrom}-value`, formats.valueFormat)}>
+      <${Field} name=${t('Value')} note=${isValueKept ? kept : encoding(`${consumedFrom}-value`, formats.valueFormat, original?.value)}>
         <textarea name="value" data-first disabled=${isValueKept || isTombstone} value=${value ?? original?.value.text ?? ''}
           onInput=${(/** @type {Typing} */ event) => setValue(event.target.value)}></textarea><//>
       <${Check} name="tombstone" checked=${isTombstone} onChange=${setTombstone}>${t('Tombstone (null value)')}<//>

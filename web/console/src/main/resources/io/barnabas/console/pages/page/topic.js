@@ -99,7 +99,7 @@ export const Topic = ({ parts: [name, tab = ''] }) => {
       note=${data.topic.uncounted ? t('size unknown') : html`<${Tip} text=${offsetsTip}>${t('Messages: {n}', { n: brief(data.topic.messages) })}<//> · ${sizeOf(data)}${data.topic.perSecond > 0 && ` · ${rate(data.topic.perSecond)}`}`}>
       <${ScheduleLinks} topic=${name} target=${data.scheduleTarget} />
       <${SubjectLinks} topic=${data.scheduleTarget || name} />
-      ${['log', 'scheduled'].includes(shownTab(tab, data)) && html`<${Files} topic=${name} isWholeLog=${data.scheduleTarget && shownTab(tab, data) === 'log'} formats=${formats.values} onChange=${() => setVersion(version + 1)} />`}
+      ${['log', 'scheduled'].includes(shownTab(tab, data)) && html`<${Files} topic=${name} isLog=${shownTab(tab, data) === 'log'} isWholeLog=${data.scheduleTarget && shownTab(tab, data) === 'log'} formats=${formats.values} onChange=${() => setVersion(version + 1)} />`}
     <//>
     <${Tabs} label=${t('Parts of the topic')} path="/topics/${encodeURIComponent(name)}" tabs=${data.scheduleTarget ? scheduleTabs : tabs} current=${data.scheduleTarget ? shownTab(tab, data) : tab} />
     <div class="stack">

@@ -1,7 +1,7 @@
 import { useState } from '../lib/hooks.js';
 import { send } from '../api.js';
 import { Check, Input, Select, useTyped } from '../form.js';
-import { brief, bytes, number, rate } from '../format.js';
+import { bytes, number, rate } from '../format.js';
 import { Column, ListSearch, Table, useList } from '../list.js';
 import { t } from '../text.js';
 import { settingsOf, topicOf, wholeOf } from '../typed.js';
@@ -73,7 +73,7 @@ const row = (topic, targets = {}) => {
         ${topic.underReplicated > 0 && html` <span class="tag warn">${t('Under-replicated')}</span>`}</td>
       <td class="num">${number(topic.partitions)}</td>
       <td class="num">${topic.replicationFactor}</td>
-      <td class="num">${topic.uncounted ? t('unknown') : brief(topic.messages)}</td>
+      <td class="num">${topic.uncounted ? t('unknown') : number(topic.messages)}</td>
       <td class="num">${topic.uncounted ? t('unknown') : bytes(topic.bytes)}</td>
       <td class="num ${topic.perSecond > 0 ? '' : 'faint'}">${topic.perSecond < 0 ? t('unknown') : topic.perSecond ? rate(topic.perSecond) : '–'}</td>
     </tr>`;

@@ -1,4 +1,4 @@
-package io.barnabas.schema.value;
+package io.barnabas.schema.limit;
 
 import java.io.IOException;
 
