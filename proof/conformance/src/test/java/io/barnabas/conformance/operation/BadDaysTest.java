@@ -48,7 +48,9 @@ class BadDaysTest {
   }
 
   private static void aRestartEndsAtTheFirstNodeThatFails(Machines machines) {
-    machines.type("bin/kafka-topics.sh --create --topic lonely --partitions 3" + SERVER);
+    machines.type(
+        "bin/kafka-topics.sh --create --topic lonely --partitions 3 --replication-factor 1"
+            + SERVER);
     machines.type("(cat config/server.properties; echo log.dirs=/dev/null/data) > bad");
     machines.type(cluster("distribute --config bad"));
     assertThat(machines.refused(cluster("rolling-restart")))
