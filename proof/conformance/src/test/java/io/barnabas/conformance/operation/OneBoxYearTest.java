@@ -178,7 +178,7 @@ class OneBoxYearTest {
         1,
         """
         set -e
-        bin/kafka-acls.sh --bootstrap-server kafka1:9092 --add --allow-principal User:shop --operation Describe --cluster %s
+        bin/kafka-acls.sh --bootstrap-server kafka1:9092 --add --allow-principal User:shop --operation Describe --operation DescribeConfigs --cluster %s
         sed 's/username=.*/username="shop" password="second secret";/' config/security/client.properties > shop.properties
         """
             .formatted(AS_ADMIN));
