@@ -8,6 +8,7 @@ import io.barnabas.client.group.GroupOffsets;
 import io.barnabas.console.cluster.IdleBackoff;
 import io.barnabas.console.cluster.Recent;
 import io.barnabas.console.group.CommittedGroups.Group;
+import io.barnabas.console.message.DeadLetterResend;
 import io.barnabas.observability.group.GroupLag;
 import io.barnabas.observability.group.PartitionLag;
 import java.time.InstantSource;
@@ -25,10 +26,6 @@ import org.jspecify.annotations.Nullable;
  * read starts from the last completed result, and never waits for another read.
  */
 public final class LagTracker {
-  /**
-   * Ends the id of a group that only records which dead letters were resent. It has no consumer.
-   */
-  public static final String RESENT_SUFFIX = ".dead-letters-resent";
 
   private final InstantSource clock;
   private final IdleBackoff backoff;
@@ -112,7 +109,7 @@ public final class LagTracker {
     long nowMs = clock.millis();
     List<GroupLag> lags =
         groups.stream()
-            .filter(group -> !group.id().endsWith(RESENT_SUFFIX))
+            .filter(group -> !group.id().endsWith(DeadLetterResend.PROGRESS_SUFFIX))
             .map(group -> lagOf(group, now.positions(), nowMs))
             .toList();
     kept =

@@ -14,7 +14,6 @@ import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.RecordMetadata;
-import io.barnabas.console.group.LagTracker;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.record.RecordHeader;
@@ -36,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * single-use.
  */
 public final class DeadLetterResend {
+  /** Ends the id of the group that records the progress. It has no consumer, and so no lag. */
+  public static final String PROGRESS_SUFFIX = ".dead-letters-resent";
+
   private static final int MAX_OFFSETS = 10_000;
   private static final long MAX_NS = TimeUnit.SECONDS.toNanos(15);
   private static final int PIECE_OFFSETS = 100;
@@ -82,7 +84,7 @@ public final class DeadLetterResend {
   }
 
   private String progressGroup() {
-    return group + LagTracker.RESENT_SUFFIX;
+    return group + PROGRESS_SUFFIX;
   }
 
   /** The group's own dead letters that were not resent yet; other groups may share the topic. */
