@@ -236,7 +236,7 @@ class ScalingTest {
     assertThat(admin.describeLogDirs(List.of(2)).allDescriptions().get().get(2).values())
         .singleElement()
         .matches(it -> it.isCordoned());
-    assertThat(cluster(first, 0, "balance --watch 0")).contains("nothing to move");
+    assertThat(cluster(first, 1, "balance --watch 0")).contains("spread evenly");
     assertThat(ledBySecond(admin)).isZero();
     var lift =
         new AlterConfigOp(new ConfigEntry("cordoned.log.dirs", ""), AlterConfigOp.OpType.SET);
