@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -21,7 +22,8 @@ class OutsideRegistryTroubleTest {
   @ValueSource(booleans = {false, true})
   void nothingIsSentAsTextAndNoExportLooksComplete(boolean hangs, @TempDir Path folder)
       throws IOException {
-    HttpServer registry = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpServer registry =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     registry.createContext(
         "/",
         exchange -> {
