@@ -263,6 +263,7 @@ class DailyJobsTest extends BrowsedBroker {
   @Test
   void headersGetTheFullWidthAndACutKeyIsMarked() throws Exception {
     logIn("root");
+    fill("orders-dlt", 1, 0);
     call(
         "POST",
         "/api/topics/orders-dlt/messages",
@@ -334,6 +335,7 @@ class DailyJobsTest extends BrowsedBroker {
   void aConnectorIsValidatedCreatedPausedResumedAndDeleted(@TempDir Path folder) throws Exception {
     String sink = "org.apache.kafka.connect.file.FileStreamSinkConnector";
     logIn("con", "ALL TOPIC sunk");
+    call("POST", "/api/topics", "{'name':'sunk','partitions':1}");
     call("POST", "/api/topics/sunk/messages", "{'value':'a line'}");
     assertThat(call("POST", "/api/connectors", "{}"))
         .contains("lacks the permission ALTER CLUSTER");
@@ -382,7 +384,8 @@ class DailyJobsTest extends BrowsedBroker {
         "config",
         """
         {"name": "mine again", "initial_state": "stopped",
-         "config": {"connector.class": "%s", "topics": "sunk", "file": "%s"}}"""
+         "config": {"connector.class": "%s", "topics": "sunk", "file": "%s"}}\
+        """
             .formatted(sink, file));
     browser.submit("Create");
     browser.see("STOPPED");
@@ -391,7 +394,8 @@ class DailyJobsTest extends BrowsedBroker {
         "offsets",
         """
         {"offsets": [{"partition": {"kafka_topic": "sunk", "kafka_partition": 0},
-                      "offset": {"kafka_offset": 1}}]}""");
+                      "offset": {"kafka_offset": 1}}]}\
+        """);
     browser.submit("Save");
     String offsets = "/api/connectors/mine%20again/offsets";
     assertThat(call("GET", offsets, "")).contains("kafka_offset\\\":1");

@@ -230,6 +230,7 @@ class FormsTest extends BrowsedBroker {
       assertThat(call("POST", "/api/topics/numbers/messages?keyFormat=" + format, "{'key':'42'}"))
           .contains("nothing was sent", "Long or Double");
     }
+    fill("typed", 1, 0);
     call(
         "POST",
         "/api/subjects/typed-value/versions",

@@ -84,23 +84,23 @@ class PagesTest {
 
   private String nginxConf() {
     return """
-      daemon off; master_process off; pid nginx.pid;
-      events {}
-      http {
-        access_log off;
-        client_body_temp_path tmp; proxy_temp_path tmp; fastcgi_temp_path tmp;
-        uwsgi_temp_path tmp; scgi_temp_path tmp;
-        server {
-          listen 127.0.0.1:%d;
-          location /some/prefix/ {
-            proxy_pass http://127.0.0.1:%d/;
-            proxy_set_header Host $http_host;
-            proxy_buffering off;
-          }
-          location / { return 404; }
+    daemon off; master_process off; pid nginx.pid;
+    events {}
+    http {
+      access_log off;
+      client_body_temp_path tmp; proxy_temp_path tmp; fastcgi_temp_path tmp;
+      uwsgi_temp_path tmp; scgi_temp_path tmp;
+      server {
+        listen 127.0.0.1:%d;
+        location /some/prefix/ {
+          proxy_pass http://127.0.0.1:%d/;
+          proxy_set_header Host $http_host;
+          proxy_buffering off;
         }
+        location / { return 404; }
       }
-      """
+    }
+    """
         .formatted(proxyPort, consolePort);
   }
 
@@ -159,7 +159,7 @@ class PagesTest {
     assertThat(browser.run("return location.href"))
         .isEqualTo(root + "/topics/" + TOPIC + "?text=first");
     assertThat(browser.run("return [...document.links].map(a => a.href).join('\\n')").lines())
-        .contains(root + "/api/topics/" + TOPIC + "/export")
+        .contains(root + "/api/topics/" + TOPIC + "/export?text=first&skipUndecoded=true")
         .allMatch(link -> link.startsWith(root + "/"));
     browser.run("history.go(-2)");
     browser.see("Start offset");

@@ -106,6 +106,7 @@ class SignOnTest {
     browser.submit("Save");
     browser.await("//tr[td = 'Group:devs']");
     call("POST", "/api/users/scram", "{'password':'wonderland'}");
+    call("POST", "/api/topics", "{'name':'wages','partitions':1}");
     call("POST", "/api/topics/wages/messages", "{'value':'a secret'}");
     browser.open(root + "/acls");
     browser.click("Create ACL");
@@ -279,12 +280,12 @@ class SignOnTest {
     terminal
         .begin(
             """
-      set -e; here=$PWD; mkdir -p keycloak/data/import
-      (cd '%s' && ./mvnw -q -N dependency:copy -DoutputDirectory="$here" -Dartifact=org.keycloak:keycloak-quarkus-dist:26.7.3:tar.gz)
-      tar -xf keycloak-*.tar.gz -C keycloak --strip-components=1
-      sed 's#REDIRECT#%s/sso/callback#' '%s/realm.json' > keycloak/data/import/shop-realm.json
-      keycloak/bin/kc.sh build --db=dev-file
-      """
+            set -e; here=$PWD; mkdir -p keycloak/data/import
+            (cd '%s' && ./mvnw -q -N dependency:copy -DoutputDirectory="$here" -Dartifact=org.keycloak:keycloak-quarkus-dist:26.7.3:tar.gz)
+            tar -xf keycloak-*.tar.gz -C keycloak --strip-components=1
+            sed 's#REDIRECT#%s/sso/callback#' '%s/realm.json' > keycloak/data/import/shop-realm.json
+            keycloak/bin/kc.sh build --db=dev-file
+            """
                 .formatted(Path.of("../..").toAbsolutePath(), otherRoot, SOURCES))
         .awaitExit(0);
     try (var _ =

@@ -169,8 +169,11 @@ class ConsoleLimitsTest {
     assertThat(post(path + "/import", "{\"value\":[" + "{},".repeat(600_000) + "1]}"))
         .contains("line 1");
     assertThat(post(path + "/import", "x".repeat(3_000_000))).contains("is longer than");
-    assertThat(post(path + "/import", "{}\n".repeat(10_000_000))).contains("can't be sent at once");
     assertThat(get(path + "/export").lines().count()).isEqualTo(25_000);
+    String line = "{\"value\":\"" + "x".repeat(10_000) + "\"}\n";
+    assertThat(post(path + "/import", line.repeat(7_000)))
+        .as("nearly the whole heap")
+        .isEqualTo("7000");
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.barnabas.client.produce.Sent;
 import io.barnabas.console.audit.UnconfirmedChangeException;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Upload;
+import io.barnabas.observability.status.ConsoleMemory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -18,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks every line of a file against a topic's rules, and only then writes them. Single-use. */
 final class Import {
-  private static final int MAX_UNACKNOWLEDGED = 5_000;
+  /** The objects that each unacknowledged message keeps in memory, besides its bytes. */
+  private static final int PENDING_BYTES = 256;
+
   private static final int LINES_PER_REPORT = 100;
 
   private final String topic;
@@ -31,6 +34,7 @@ final class Import {
   private final long nowMs = System.currentTimeMillis();
 
   private final Deque<Pending> pending = new ArrayDeque<>();
+  private long pendingBytes;
   private long total;
   private int highestPartition;
   private long written;
@@ -40,7 +44,7 @@ final class Import {
 
   private @Nullable String failure;
 
-  private record Pending(Sent sent, int line) {}
+  private record Pending(Sent sent, int line, long bytes) {}
 
   Import(Cluster cluster, Request request, ImportProgress progress) {
     this.topic = cluster.topic(request.name("topic")).name();
@@ -53,16 +57,15 @@ final class Import {
   /** Returns the number of messages. */
   long run(Cluster cluster, ImportFile file) throws IOException {
     long size = file.size();
-    file.read(
-        (message, _) -> {
-          rules.check(rules.recordOf(message, topic, nowMs));
-          highestPartition =
-              Math.max(highestPartition, Objects.requireNonNullElse(message.partition(), 0));
-          if (total++ % LINES_PER_REPORT == 0 && !isStopped()) {
-            progress.report(ImportProgress.Phase.CHECKING, file.position(), size);
-          }
-          return !isStopped();
-        });
+    file.read((message, _) -> {
+      rules.check(rules.recordOf(message, topic, nowMs));
+      highestPartition =
+          Math.max(highestPartition, Objects.requireNonNullElse(message.partition(), 0));
+      if (total++ % LINES_PER_REPORT == 0 && !isStopped()) {
+        progress.report(ImportProgress.Phase.CHECKING, file.position(), size);
+      }
+      return !isStopped();
+    });
     boolean keeps = partitioning.keeps(cluster, topic, highestPartition);
     requireLeaders(cluster);
     if (isStopped()) {
@@ -92,26 +95,29 @@ final class Import {
 
   private void write(Cluster cluster, ImportFile file, boolean keeps) throws IOException {
     try (Producer<ByteBuffer, ByteBuffer> producer = Sending.open(cluster)) {
-      file.read(
-          (message, line) -> {
-            try {
-              MessageLine placed = keeps ? message : message.withoutPartition();
-              pending.add(new Pending(producer.send(rules.recordOf(placed, topic, nowMs)), line));
-            } catch (ClientException e) {
-              settle(0);
-              fail(line, e);
-            }
-            settle(MAX_UNACKNOWLEDGED);
-            return failure == null && !isStopped();
-          });
+      file.read((message, line) -> {
+        try {
+          MessageLine placed = keeps ? message : message.withoutPartition();
+          var record = rules.recordOf(placed, topic, nowMs);
+          long bytes = PENDING_BYTES + ImportRules.batchBytes(record);
+          pending.add(new Pending(producer.send(record), line, bytes));
+          pendingBytes += bytes;
+        } catch (ClientException e) {
+          settle(0);
+          fail(line, e);
+        }
+        settle(ConsoleMemory.MESSAGE_BYTES);
+        return failure == null && !isStopped();
+      });
       settle(0);
     }
   }
 
-  /** Waits until at most so many messages are unacknowledged. */
-  private void settle(int left) {
-    while (pending.size() > left) {
+  /** Waits until at most so many bytes are unacknowledged. */
+  private void settle(long leftBytes) {
+    while (pendingBytes > leftBytes) {
       Pending oldest = pending.remove();
+      pendingBytes -= oldest.bytes();
       try {
         RecordMetadata _ = oldest.sent().await();
         wholeUpTo = failure == null ? oldest.line() : wholeUpTo;

@@ -119,7 +119,7 @@ record ImportRules(Map<String, String> configs, String times) {
   }
 
   /** The size of a batch with only this record. */
-  private static long batchBytes(ProducerRecord<ByteBuffer, ByteBuffer> record) {
+  static long batchBytes(ProducerRecord<ByteBuffer, ByteBuffer> record) {
     int body =
         RECORD_BYTES
             + sizeOf(record.key())

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -65,13 +66,13 @@ public final class PayloadEncoder {
 
   /**
    * Returns the bytes that follow the schema id on the wire. For Protobuf, uses the message type
-   * that {@code @type} names, or else the file's first one.
+   * that {@code @type} or the fields name, or else the file's first one.
    */
   public byte[] encode(JsonNode value, EncodingBudget budget) throws EncodingException {
     return switch (schema) {
       case AvroSchema avro -> encode(avro.avro(), value, budget, source);
       case ProtobufSchema protobuf -> {
-        Descriptor type = typeOf(protobuf.descriptor(), value);
+        Descriptor type = typeOf(protobuf.descriptor(), value, budget);
         yield ByteString.copyFrom(MessageIndexes.of(type, protobuf.file()).bytes())
             .concat(ByteString.copyFrom(encode(type, messages, value, budget)))
             .toByteArray();
@@ -109,14 +110,53 @@ public final class PayloadEncoder {
         .toByteArray();
   }
 
-  private Descriptor typeOf(FileDescriptor file, JsonNode value) throws EncodingException {
+  private Descriptor typeOf(FileDescriptor file, JsonNode value, EncodingBudget budget)
+      throws EncodingException {
     Descriptor named = messages.get(value.path(WellKnownTypes.TYPE).asText());
     if (named != null && named.getFile().equals(file) && !MessageIndexes.isMapEntry(named)) {
       return named;
     }
-    return file.getMessageTypes().stream()
-        .findFirst()
-        .orElseThrow(() -> new EncodingException("the schema has no message"));
+    if (file.getMessageTypes().isEmpty()) {
+      throw new EncodingException("the schema has no message");
+    }
+    return typeWith(file, value.propertyStream().map(Map.Entry::getKey).toList(), budget);
+  }
+
+  /** Whether JSON with these fields is encoded as this type, even without {@code @type}. */
+  public static boolean isImpliedBy(Descriptor type, List<String> fields) {
+    try {
+      return typeWith(type.getFile(), fields, new EncodingBudget(Long.MAX_VALUE)).equals(type);
+    } catch (EncodingException _) {
+      return false;
+    }
+  }
+
+  /** The file's first message, unless that lacks a field and exactly one other has them all. */
+  private static Descriptor typeWith(
+      FileDescriptor file, List<String> fields, EncodingBudget budget) throws EncodingException {
+    Descriptor first = file.getMessageTypes().getFirst();
+    budget.countSearch(first.toProto().getFieldCount());
+    if (fields.stream().allMatch(it -> first.findFieldByName(it) != null)
+        || hasJsonNames(first, fields)) {
+      return first;
+    }
+    List<Descriptor> fitting = new ArrayList<>();
+    Deque<Descriptor> types = new ArrayDeque<>(file.getMessageTypes());
+    while (!types.isEmpty()) {
+      Descriptor type = types.remove();
+      budget.count(1);
+      types.addAll(MessageIndexes.withoutMapEntries(type));
+      if (fields.stream().allMatch(it -> type.findFieldByName(it) != null)) {
+        fitting.add(type);
+      }
+    }
+    return fitting.size() == 1 ? fitting.getFirst() : first;
+  }
+
+  private static boolean hasJsonNames(Descriptor type, List<String> fields) {
+    Set<String> names = new HashSet<>();
+    type.getFields().forEach(it -> names.addAll(List.of(it.getName(), it.getJsonName())));
+    return names.containsAll(fields);
   }
 
   private static byte[] validated(JsonSchema schema, JsonNode value) throws EncodingException {

@@ -11,6 +11,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.barnabas.schema.encode.EncodingBudget;
 import io.barnabas.schema.encode.EncodingException;
 import io.barnabas.schema.encode.PayloadEncoder;
+import io.barnabas.schema.encode.WellKnownTypes;
 import io.barnabas.schema.protobuf.MessageIndexes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -104,15 +105,24 @@ public final class ProtobufDecoder implements ValueDecoder {
         whole, original.body(), PayloadEncoder.encode(original.type(), known, value, budget));
   }
 
-  /** Reads a message of one of the schema's types. Any but the decoder's own type is named. */
+  /**
+   * Reads a message of one of the schema's types. It is named if its fields alone would mean
+   * another.
+   */
   public byte[] read(Typed message) throws IOException {
     Descriptor written = message.type();
     try {
       Object json =
           new ProtobufJson(known, new DecodedSize())
               .read(written, UnsafeByteOperations.unsafeWrap(message.body().duplicate()), 0);
+      boolean isKnown =
+          written.equals(type)
+              || (!WellKnownTypes.hasOwnForm(written)
+                  && json instanceof Map<?, ?> fields
+                  && PayloadEncoder.isImpliedBy(
+                      written, fields.keySet().stream().map(String::valueOf).toList()));
       return JSON.writeValueAsBytes(
-          written.equals(type) ? json : ProtobufJson.named(written.getFullName(), written, json));
+          isKnown ? json : ProtobufJson.named(written.getFullName(), written, json));
     } catch (RuntimeException e) {
       throw new IOException(String.valueOf(e.getMessage()), e);
     }

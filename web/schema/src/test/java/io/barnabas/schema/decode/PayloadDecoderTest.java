@@ -71,15 +71,15 @@ class PayloadDecoderTest {
           """
           00 00000001 00 0805 | `` | {'a':5}
           00 00000001 02 00 0805 | `` | {'a':5}
-          00 00000001 02 02 0a0178 | `` | {'@type':'Second','s':'x'}
-          00 00000001 04 02 00 3801 | `` | {'@type':'Second.Inner','b':true}
-          00 00000001 08 00000000 0805 | `` | {'@type':'First.B.C.D','deep':5}
+          00 00000001 02 02 0a0178 | `` | {'s':'x'}
+          00 00000001 04 02 00 3801 | `` | {'b':true}
+          00 00000001 08 00000000 0805 | `` | {'deep':5}
           00 00000001 00 | `` | {'a':0}
           00 00000001 | `` | {'a':0}
           00 00000001 0805 | `` | {'a':5}
-          00 00000001 0a0178 | `` | {'@type':'Second','s':'x'}
-          00 00000001 3801 | `` | {'@type':'Second.Inner','b':true}
-          0a0178 | 00 00000001 02 02 | {'@type':'Second','s':'x'}
+          00 00000001 0a0178 | `` | {'s':'x'}
+          00 00000001 3801 | `` | {'b':true}
+          0a0178 | 00 00000001 02 02 | {'s':'x'}
           0805 | 01 00112233445566778899aabbccddeeff 00 | {'a':5}
           0805 | 01 00112233445566778899aabbccddeeff | {'a':5}
           """)
@@ -118,12 +118,12 @@ class PayloadDecoderTest {
     ParsedSchema stored =
         parse(SchemaType.PROTOBUF, parse(SchemaType.PROTOBUF, registered).canonical().schema());
 
-    assertThat(read(stored, "00 00000001 04 00 00 0805", "")).isEqualTo("{'@type':'M.A','a':5}");
-    assertThat(read(stored, "00 00000001 04 00 04 0805", "")).isEqualTo("{'@type':'M.B','b':5}");
-    assertThat(read(stored, "00 00000001 04 00 08 1005", "")).isEqualTo("{'@type':'M.D','d':5}");
-    assertThat(read(stored, "00 00000001 04 00 02 0805", "")).isEqualTo("{'@type':'M.B','b':5}");
-    assertThat(read(stored, "00 00000001 04 00 04 1005", "")).isEqualTo("{'@type':'M.C','c':5}");
-    assertThat(read(stored, "00 00000001 04 00 06 1005", "")).isEqualTo("{'@type':'M.C','c':5}");
+    assertThat(read(stored, "00 00000001 04 00 00 0805", "")).isEqualTo("{'a':5}");
+    assertThat(read(stored, "00 00000001 04 00 04 0805", "")).isEqualTo("{'b':5}");
+    assertThat(read(stored, "00 00000001 04 00 08 1005", "")).isEqualTo("{'d':5}");
+    assertThat(read(stored, "00 00000001 04 00 02 0805", "")).isEqualTo("{'b':5}");
+    assertThat(read(stored, "00 00000001 04 00 04 1005", "")).isEqualTo("{'c':5}");
+    assertThat(read(stored, "00 00000001 04 00 06 1005", "")).isEqualTo("{'c':5}");
     ParsedSchema ofFirstRelease =
         parse(
             SchemaType.PROTOBUF,

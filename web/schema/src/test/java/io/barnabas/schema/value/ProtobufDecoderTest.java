@@ -65,7 +65,7 @@ class ProtobufDecoderTest {
           type_name: '.google.protobuf.Struct' | 0a 09 0a07 0a0161 1202 0800 | {'f':{'a':null}}
           type_name: '.google.protobuf.Any' | 0a 0d 0a07 782f4f74686572 1202 0801 | {'f':{'@type':'x/Other','g':-1}}
           type: TYPE_INT32 | 00 00000009 00 08 01 | {'f':1}
-          type: TYPE_INT32 | 00 00000009 02 02 08 01 | {'@type':'Other','g':-1}
+          type: TYPE_INT32 | 00 00000009 02 02 08 01 | {'g':-1}
           """)
   void everyTypeIsShownAsWhatItMeans(String field, String hex, String json) throws IOException {
     FileDescriptorSet.Builder files = FileDescriptorSet.newBuilder();
