@@ -177,7 +177,7 @@ class ArchiveTest {
   void theDebianPackageHoldsTheSame() throws IOException {
     assumeTrue(made.size() > 1, "no dpkg");
     Command.run("", List.of("dpkg-deb", "-x", made.getLast().toString(), folder.toString()));
-    assertThat(folder.resolve("etc/barnabas/server.properties"))
+    assertThat(folder.resolve("usr/share/barnabas/server.properties"))
         .content()
         .contains("\nlog.dirs=/var/lib/barnabas\n");
     assertThat(folder.resolve("usr/share/doc/barnabas/README.md"))
