@@ -57,15 +57,16 @@ final class Import {
   /** Returns the number of messages. */
   long run(Cluster cluster, ImportFile file) throws IOException {
     long size = file.size();
-    file.read((message, _) -> {
-      rules.check(rules.recordOf(message, topic, nowMs));
-      highestPartition =
-          Math.max(highestPartition, Objects.requireNonNullElse(message.partition(), 0));
-      if (total++ % LINES_PER_REPORT == 0 && !isStopped()) {
-        progress.report(ImportProgress.Phase.CHECKING, file.position(), size);
-      }
-      return !isStopped();
-    });
+    file.read(
+        (message, _) -> {
+          rules.check(rules.recordOf(message, topic, nowMs));
+          highestPartition =
+              Math.max(highestPartition, Objects.requireNonNullElse(message.partition(), 0));
+          if (total++ % LINES_PER_REPORT == 0 && !isStopped()) {
+            progress.report(ImportProgress.Phase.CHECKING, file.position(), size);
+          }
+          return !isStopped();
+        });
     boolean keeps = partitioning.keeps(cluster, topic, highestPartition);
     requireLeaders(cluster);
     if (isStopped()) {
@@ -95,20 +96,21 @@ final class Import {
 
   private void write(Cluster cluster, ImportFile file, boolean keeps) throws IOException {
     try (Producer<ByteBuffer, ByteBuffer> producer = Sending.open(cluster)) {
-      file.read((message, line) -> {
-        try {
-          MessageLine placed = keeps ? message : message.withoutPartition();
-          var record = rules.recordOf(placed, topic, nowMs);
-          long bytes = PENDING_BYTES + ImportRules.batchBytes(record);
-          pending.add(new Pending(producer.send(record), line, bytes));
-          pendingBytes += bytes;
-        } catch (ClientException e) {
-          settle(0);
-          fail(line, e);
-        }
-        settle(ConsoleMemory.MESSAGE_BYTES);
-        return failure == null && !isStopped();
-      });
+      file.read(
+          (message, line) -> {
+            try {
+              MessageLine placed = keeps ? message : message.withoutPartition();
+              var record = rules.recordOf(placed, topic, nowMs);
+              long bytes = PENDING_BYTES + ImportRules.batchBytes(record);
+              pending.add(new Pending(producer.send(record), line, bytes));
+              pendingBytes += bytes;
+            } catch (ClientException e) {
+              settle(0);
+              fail(line, e);
+            }
+            settle(ConsoleMemory.MESSAGE_BYTES);
+            return failure == null && !isStopped();
+          });
       settle(0);
     }
   }
