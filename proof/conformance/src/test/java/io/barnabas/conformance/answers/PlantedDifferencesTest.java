@@ -153,12 +153,15 @@ class PlantedDifferencesTest {
         SweepCluster kafka =
             SweepCluster.start(KafkaServer.V4_4.make(), 1, folder.resolve("kafka"))) {
       new Sweep(kafka, ours, report)
-          .run(0, seed -> seed < MAX_SEEDS && scriptsOf(symptom, report).isEmpty());
+          .run(
+              0,
+              seed ->
+                  seed < MAX_SEEDS
+                      && scriptsOf(symptom, report).stream().noneMatch(SweepReport::isShort));
     }
     report.write();
 
-    assertThat(scriptsOf(symptom, report))
-        .anyMatch(it -> it.lines().filter(line -> line.startsWith(Script.QUESTION)).count() <= 30);
+    assertThat(scriptsOf(symptom, report)).anyMatch(SweepReport::isShort);
   }
 
   private static List<String> scriptsOf(String symptom, SweepReport report) {

@@ -51,8 +51,17 @@ final class SweepReport {
     passing.merge(difference.kind(), 1, Integer::sum);
   }
 
+  /** A script that did not shrink leaves its difference open to other seeds. */
   synchronized boolean has(Difference difference) {
-    return findings.containsKey(difference.kind());
+    return findings.containsKey(difference.kind()) && isShort(findings.get(difference.kind()));
+  }
+
+  static boolean isShort(String script) {
+    return requestsIn(script) <= 30;
+  }
+
+  private static long requestsIn(String script) {
+    return script.lines().filter(line -> line.startsWith(Script.QUESTION)).count();
   }
 
   /** Writes a script that {@link AnswersTest} can run unchanged. */
@@ -73,7 +82,10 @@ final class SweepReport {
         .forEach(it -> script.append("# Seed " + seed + ": " + it + "\n"));
     script.append(Script.SEQUENCE + "\n");
     sequence.steps().subList(0, count).forEach(step -> script.append(step.entry() + "\n"));
-    findings.put(difference.kind(), script.toString());
+    findings.merge(
+        difference.kind(),
+        script.toString(),
+        (old, now) -> requestsIn(now) <= requestsIn(old) ? now : old);
     Files.writeString(folder.resolve(difference.kind().replace(' ', '_') + ".txt"), script);
   }
 

@@ -71,7 +71,7 @@ class TransactionsToolTest {
 
   /** How long a transaction takes is told behind its start. */
   private static String timeless(Command command) {
-    return command.output().replaceAll("(\\d{13}\\s+)\\d+", "$1?");
+    return command.output().replaceAll("(\\d{13}\\s+)\\d+ *", "$1?");
   }
 
   @Test
