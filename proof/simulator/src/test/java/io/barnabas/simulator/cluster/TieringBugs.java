@@ -49,7 +49,7 @@ public final class TieringBugs {
         new Bug(
             "KAFKA-16511: expired objects stay",
             "leaks",
-            redirect("RemotePartition", "deleteExpired", "expiredNumber", "allButTheLast")),
+            redirect("catalog.RemotePartition", "deleteExpired", "expiredNumber", "allButTheLast")),
         new Bug(
             "KAFKA-17020: local files stay once two leaders have uploaded",
             "keeps uploaded",
@@ -82,7 +82,9 @@ public final class TieringBugs {
                     code.aload(0)
                         .aload(1)
                         .invokevirtual(
-                            type("RemotePartition"), "deleteExpired", stageOf(type("Catalog")))
+                            type("catalog.RemotePartition"),
+                            "deleteExpired",
+                            stageOf(type("catalog.Catalog")))
                         .pop())),
         new Bug(
             "rabbitmq-stream-s3 225: a segment goes before its upload",
@@ -153,7 +155,7 @@ public final class TieringBugs {
                             .invokevirtual(
                                 type("RemoteShard"),
                                 "store",
-                                MethodTypeDesc.of(type("ShardStore"))),
+                                MethodTypeDesc.of(type("catalog.ShardStore"))),
                         "afterListing"))));
   }
 
