@@ -82,11 +82,12 @@ final class SweepReport {
         .forEach(it -> script.append("# Seed " + seed + ": " + it + "\n"));
     script.append(Script.SEQUENCE + "\n");
     sequence.steps().subList(0, count).forEach(step -> script.append(step.entry() + "\n"));
-    findings.merge(
-        difference.kind(),
-        script.toString(),
-        (old, now) -> requestsIn(now) <= requestsIn(old) ? now : old);
-    Files.writeString(folder.resolve(difference.kind().replace(' ', '_') + ".txt"), script);
+    String shortest =
+        findings.merge(
+            difference.kind(),
+            script.toString(),
+            (old, now) -> requestsIn(now) <= requestsIn(old) ? now : old);
+    Files.writeString(folder.resolve(difference.kind().replace(' ', '_') + ".txt"), shortest);
   }
 
   /** The scripts, by the kind of their difference. */

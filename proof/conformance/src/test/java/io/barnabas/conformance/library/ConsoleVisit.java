@@ -75,8 +75,7 @@ record ConsoleVisit(HttpClient http, String url) {
     see("/far/api/topics/library-shown/messages", "from afar");
     see("/far/api/topics/library-shown", "retention.ms");
     see("/far/api/brokers", "usableBytes");
-    see("/far/api/audit", "create topic library-shown");
-    see("/far/api/audit", "\"cluster\":\"far\"");
+    see("/far/api/audit", "\"create topic library-shown\",\"count\":1,\"cluster\":\"far\"");
     ask("DELETE", "/far", Map.of());
     see("/far/api/brokers", "there is nothing");
   }

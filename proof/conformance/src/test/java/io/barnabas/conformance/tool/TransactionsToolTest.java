@@ -18,6 +18,7 @@ import io.barnabas.conformance.client.Topics;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -69,9 +70,11 @@ class TransactionsToolTest {
     assertThat(timeless(barnabas(arguments))).isEqualTo(timeless(kafkas));
   }
 
-  /** How long a transaction takes is told behind its start. */
+  /** How long a transaction takes is told behind its start. The column keeps its width. */
   private static String timeless(Command command) {
-    return command.output().replaceAll("(\\d{13}\\s+)\\d+ *", "$1?");
+    return Pattern.compile("(\\d{13}\\s+)(\\d+ *)")
+        .matcher(command.output())
+        .replaceAll(it -> "$1" + "?".repeat(it.group(2).length()));
   }
 
   @Test
