@@ -51,6 +51,8 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
     /** Three nodes share the cores, so the rate is lower. */
     CAPPED_REBUILD(20, 48),
     CAPPED_IOPS(5, 1_000),
+    CAPPED_WIDE(40, 2_000),
+    CAPPED_SLOWING(19, 48),
     CAPPED_HIGHEST(1_000, 300),
     CAPPED_HIGHEST_LZ4(1_000, 300);
 
@@ -67,7 +69,11 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
     }
 
     Caps caps() {
-      return this == CAPPED_IOPS ? Caps.FEW_REQUESTS : Caps.GP3;
+      return switch (this) {
+        case CAPPED_IOPS -> Caps.FEW_REQUESTS;
+        case CAPPED_SLOWING -> Caps.fast(1_000);
+        default -> Caps.GP3;
+      };
     }
 
     Traffic traffic(int slowdown) {
@@ -130,6 +136,9 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
         case CAPPED_COMPACTION -> measureBesideCompaction(session, volume, clients);
         default -> {
           warmUp(session, volume, clients);
+          if (load == Load.CAPPED_SLOWING) {
+            volume.cap(Caps.fast(10_000));
+          }
           window(session, clients);
         }
       }
@@ -246,7 +255,7 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
   }
 
   private long bytesIn(Duration time) {
-    return time.toSeconds() * load.caps().megabytesPerSecond() * 1_000_000 / kind.slowdown();
+    return time.toSeconds() * Caps.GP3.megabytesPerSecond() * 1_000_000 / kind.slowdown();
   }
 
   private Contestant contestant(Session session) {
@@ -272,7 +281,7 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
     warmUp(session, volume, clients);
     try (var replay = new Replay(Endpoint.of(session.broker()), cold.topic(), records)) {
       window(session, clients);
-      session.record(Metric.CAPPED_REPLAY_READ, replay.stop() / 1e6);
+      session.record(Metric.CAPPED_REPLAY_CONSUMED, replay.stop() / 1e6);
     }
   }
 
@@ -319,7 +328,7 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
     if (!load.isFlood()) {
       session.record(load.metric("_P50"), load.metric("_P99"), outcome.endToEndNanos());
     }
-    if (load == Load.CAPPED_COMPACTION || load == Load.CAPPED_BACKUP) {
+    if (load == Load.CAPPED_COMPACTION || load == Load.CAPPED_BACKUP || load == Load.CAPPED_REPLAY) {
       session.record(
           load.metric("_READ"), (after.readBytes() - before.readBytes()) / seconds / 1e6);
     }

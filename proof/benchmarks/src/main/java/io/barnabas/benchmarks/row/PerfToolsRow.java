@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 record PerfToolsRow() implements Row {
   private static final int RECORDS = 1_000_000;
   private static final int RECORD_BYTES = 1024;
+  static final long BYTES = (long) RECORDS * RECORD_BYTES;
 
   /** The tools count in MiB. */
   private static final double MB_PER_MIB = 1.048576;
@@ -37,17 +38,22 @@ record PerfToolsRow() implements Row {
       admin.createTopic(name(), ProduceRow.PARTITIONS);
       admin.awaitReady(name(), ProduceRow.PARTITIONS);
     }
-    String records = " --num-records " + RECORDS;
-    String producing = "ProducerPerformance --throughput -1 --record-size " + RECORD_BYTES;
-    session.record(Metric.PRODUCER_TOOL, run(session, producing + records, PRODUCED));
+    session.record(Metric.PRODUCER_TOOL, produce(session, name()));
     long readBefore = session.broker().figures().deviceBytesRead();
-    session.record(Metric.CONSUMER_TOOL, run(session, "ConsumerPerformance" + records, CONSUMED));
+    session.record(Metric.CONSUMER_TOOL, run(session, "ConsumerPerformance", name(), CONSUMED));
     session.record(
         Metric.CONSUMER_TOOL_READ,
         (session.broker().figures().deviceBytesRead() - readBefore) / 1e6);
   }
 
-  private double run(Session session, String tool, Pattern rate) throws IOException {
+  /** Returns the MB/s at which the tool has produced {@link #BYTES}. */
+  static double produce(Session session, String topic) throws IOException {
+    return run(
+        session, "ProducerPerformance --throughput -1 --record-size " + RECORD_BYTES, topic, PRODUCED);
+  }
+
+  private static double run(Session session, String tool, String topic, Pattern rate)
+      throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -58,8 +64,8 @@ record PerfToolsRow() implements Row {
                 "-cp",
                 session.data().resolveSibling("kafka/libs/*").toString()));
     String server = " --bootstrap-server localhost:" + session.broker().address().getPort();
-    command.addAll(
-        List.of(("org.apache.kafka.tools." + tool + " --topic " + name() + server).split(" ")));
+    String work = " --num-records " + RECORDS + " --topic " + topic;
+    command.addAll(List.of(("org.apache.kafka.tools." + tool + work + server).split(" ")));
     Path output = session.broker().folder().resolve("tool.out");
     BrokerProcess.runToEnd(command, output);
     String printed = Files.readString(output);

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
 
 /** Finds out who leads the partitions of a topic on three nodes, by offering each node a record. */
-record ReplicatedTopic(ThreeNodes cluster, Uuid id) {
+record ReplicatedTopic(ThreeNodes cluster, Uuid id, int partitions) {
   private static final Duration PAUSE = Duration.ofMillis(5);
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -27,9 +27,15 @@ record ReplicatedTopic(ThreeNodes cluster, Uuid id) {
   }
 
   static ReplicatedTopic create(ThreeNodes cluster, String name, int replicas) throws IOException {
+    return create(cluster, name, replicas, ProduceRow.PARTITIONS);
+  }
+
+  static ReplicatedTopic create(ThreeNodes cluster, String name, int replicas, int partitions)
+      throws IOException {
     awaitInSync(cluster);
     try (AdminConnection admin = AdminConnection.open(cluster.node(0).address())) {
-      return new ReplicatedTopic(cluster, admin.createTopic(name, ProduceRow.PARTITIONS, replicas));
+      return new ReplicatedTopic(
+          cluster, admin.createTopic(name, partitions, replicas), partitions);
     }
   }
 
@@ -56,7 +62,7 @@ record ReplicatedTopic(ThreeNodes cluster, Uuid id) {
   /** Writes one record to each partition. */
   List<Written> writeToAll() throws IOException {
     List<Written> written = new ArrayList<>();
-    for (int partition = 0; partition < ProduceRow.PARTITIONS; partition++) {
+    for (int partition = 0; partition < partitions; partition++) {
       written.add(write(partition, ThreeNodes.IDS));
     }
     return written;
@@ -80,10 +86,20 @@ record ReplicatedTopic(ThreeNodes cluster, Uuid id) {
   }
 
   ProduceFrame frame(int partition, int records) {
-    return ProduceFrame.of(
-        id,
-        List.of(partition),
-        Batch.of(records, ProduceRow.VALUE_BYTES, System.currentTimeMillis()));
+    return frame(partition, Batch.of(records, ProduceRow.VALUE_BYTES, System.currentTimeMillis()));
+  }
+
+  ProduceFrame frame(int partition, Batch batch) {
+    return ProduceFrame.of(id, List.of(partition), batch);
+  }
+
+  /** Writes a record after {@code first}, and fails unless so many records lie between them. */
+  void requireAfter(Written first, long records, List<Integer> nodes) throws IOException {
+    Written last = write(first.partition(), nodes);
+    if (last.offset() <= first.offset() + records) {
+      throw new IllegalStateException(
+          "%d records were acknowledged between %s and %s".formatted(records, first, last));
+    }
   }
 
   private static void pause(long startNs) {

@@ -246,6 +246,7 @@ public record Rows(int coldGigabytes, int restartGigabytes, CloudVolume.Kind vol
             SteadyRows.HALVES,
             FootprintRow.ALL,
             CappedRow.all(volumes),
+            FullSpeedRow.ALL,
             threeNodes(),
             ThreeNodesRow.parts(volumes),
             List.of(CLIENTS, BEYOND_MEMORY),

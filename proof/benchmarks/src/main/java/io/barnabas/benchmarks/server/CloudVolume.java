@@ -35,6 +35,10 @@ public final class CloudVolume implements AutoCloseable {
     public static final Caps GP3 = new Caps(125, 3_000, 1_000);
     public static final Caps FEW_REQUESTS = new Caps(125, 500, 3_000);
     static final Caps NONE = new Caps(1_000_000, 1_000_000, 0);
+
+    public static Caps fast(int latencyMicros) {
+      return new Caps(1_000, 50_000, latencyMicros);
+    }
   }
 
   /** The volume starts without caps, so that a row can fill it quickly. */
