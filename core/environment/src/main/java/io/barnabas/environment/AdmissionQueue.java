@@ -40,6 +40,12 @@ final class AdmissionQueue<T> {
   /** A truncation or shutdown may have to wait for the cleaner's next turn. */
   private static final long MAX_REST_NS = 1_000_000_000;
 
+  /** Housekeeping that has had work for this long is falling behind. The scrub never ends. */
+  private static final long BEHIND_NS = 30_000_000_000L;
+
+  /** A class that asks again within this time has kept working. */
+  private static final long IDLE_NS = 3_000_000_000L;
+
   private static final long MAX_SCRUB_REST_NS = 5 * MAX_REST_NS;
 
   private final Map<DiskUse, Line<T>> lines = new EnumMap<>(DiskUse.class);
@@ -64,7 +70,7 @@ final class AdmissionQueue<T> {
 
   private static final class Line<T> {
     final LinkedHashSet<T> waiting = new LinkedHashSet<>();
-    final int weight;
+    final DiskUse use;
 
     /** The time that the class has used, divided by its weight. The lowest goes next. */
     long usedNs;
@@ -72,14 +78,24 @@ final class AdmissionQueue<T> {
     long restFromNs;
     long restNs;
     final long maxRestNs;
+    long busyFromNs;
 
-    Line(DiskUse use) {
-      weight = use.weight;
+    Line(DiskUse use, long nowNs) {
+      this.use = use;
+      restFromNs = busyFromNs = nowNs;
       maxRestNs = use == DiskUse.SCRUB ? MAX_SCRUB_REST_NS : use.canWait() ? MAX_REST_NS : 0;
     }
 
+    boolean isBehind() {
+      return use.canWait() && use != DiskUse.SCRUB && restFromNs - busyFromNs > BEHIND_NS;
+    }
+
+    DiskUse rank() {
+      return isBehind() ? DiskUse.COLD_READ : use;
+    }
+
     boolean rests(long nowNs) {
-      return restNs > 0 && nowNs - restFromNs < restNs;
+      return nowNs - restFromNs < restNs && !isBehind();
     }
 
     void restAfter(long workedNs, long nowNs) {
@@ -90,9 +106,10 @@ final class AdmissionQueue<T> {
 
   private record Running<T>(Line<T> line, long startNs) {}
 
-  void add(DiskUse use, T turn) {
-    Line<T> line = lines.computeIfAbsent(use, Line::new);
+  void add(DiskUse use, T turn, long nowNs) {
+    Line<T> line = lines.computeIfAbsent(use, it -> new Line<>(it, nowNs));
     if (line.waiting.isEmpty()) {
+      line.busyFromNs = nowNs - line.restFromNs > IDLE_NS ? nowNs : line.busyFromNs;
       line.usedNs = Math.max(line.usedNs, virtualNs); // an idle class saves no credit
     }
     line.waiting.add(turn);
@@ -124,7 +141,7 @@ final class AdmissionQueue<T> {
     }
     T turn = next.waiting.removeFirst();
     virtualNs = Math.max(virtualNs, next.usedNs);
-    next.usedNs += DEPOSIT_NS / next.weight;
+    next.usedNs += DEPOSIT_NS / next.rank().weight;
     next.restAfter(DEPOSIT_NS, nowNs);
     running.put(turn, new Running<>(next, nowNs));
     peak = Math.max(peak, running.size());
@@ -139,6 +156,11 @@ final class AdmissionQueue<T> {
   /** Whether a run of commits was slow in the last ten minutes. */
   boolean hasMissedGoal(long nowNs) {
     return hasMissedGoal && nowNs - missedGoalNs < MEMORY_NS;
+  }
+
+  /** Whether write-back is held back, with only the minimum of turns beside the current commit. */
+  boolean isAtMinimum() {
+    return peak <= MIN_DEPTH && hasWaiting(DiskUse.WRITE_BACK);
   }
 
   /** Whether work is waiting because the depth is used up. */
@@ -162,7 +184,7 @@ final class AdmissionQueue<T> {
     Running<T> ended = running.remove(turn);
     if (ended != null) {
       ended.line().restAfter(nowNs - ended.startNs(), nowNs);
-      ended.line().usedNs += (nowNs - ended.startNs() - DEPOSIT_NS) / ended.line().weight;
+      ended.line().usedNs += (nowNs - ended.startNs() - DEPOSIT_NS) / ended.line().rank().weight;
     }
   }
 

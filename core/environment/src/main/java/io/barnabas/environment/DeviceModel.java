@@ -36,7 +36,7 @@ final class DeviceModel {
   private long busyUntilNs;
 
   private double restingNs = FIRST_RESTING_NS;
-  private long fastestNs = Long.MAX_VALUE;
+  private long floorNs = Long.MAX_VALUE;
   private double recentBytes;
   private double recentRequests;
   private double lastBytes;
@@ -63,6 +63,9 @@ final class DeviceModel {
     long commitNs;
     int commits;
     int queuedCommits;
+    int commitsAlone;
+    int commitsBesideMinimum;
+    long fastestNs = Long.MAX_VALUE;
 
     Interval(long startNs) {
       this.startNs = startNs;
@@ -100,20 +103,34 @@ final class DeviceModel {
   }
 
   /** Returns whether the commit took longer than background work may make it. */
-  boolean noteCommit(long bytes, long tookNs, long nowNs) {
-    long latencyNs = tookNs / Math.ceilDiv(bytes, DiskMeter.MAX_PIECE_BYTES);
+  boolean noteCommit(long bytes, long tookNs, boolean isBesideMinimum, long nowNs) {
+    long latencyNs = latencyNs(bytes, tookNs);
     boolean wasAtRest = nowNs - busyUntilNs > 2 * tookNs;
     if (wasAtRest && bytes <= DiskMeter.REQUEST_BYTES) {
       restingNs += (Math.min((double) latencyNs, 2 * restingNs + NOISE_NS) - restingNs) / 8;
     }
     // A broker that starts under load may never see its device at rest.
-    fastestNs = Math.min(fastestNs, tookNs);
-    restingNs = Math.max((double) fastestNs, Math.min(restingNs, 3.0 * latencyNs));
+    floorNs = Math.min(floorNs, tookNs);
+    if (bytes <= DiskMeter.MAX_PIECE_BYTES) {
+      current.fastestNs = Math.min(current.fastestNs, tookNs);
+      current.commitsAlone += nowNs - busyUntilNs >= tookNs ? 1 : 0;
+      current.commitsBesideMinimum += isBesideMinimum ? 1 : 0;
+    }
+    restingNs = Math.max((double) floorNs, Math.min(restingNs, 3.0 * latencyNs));
     noteBusy(nowNs - tookNs, nowNs);
     current.commits++;
     current.commitNs += latencyNs;
     current.queuedCommits += latencyNs > 1.5 * restingNs + NOISE_NS ? 1 : 0;
     return latencyNs > 2 * (restingNs + NOISE_NS);
+  }
+
+  /** Whether a commit took longer than on the device at rest, be it only by a busy CPU. */
+  boolean wasDelayed(long bytes, long tookNs) {
+    return latencyNs(bytes, tookNs) > 1.3 * restingNs;
+  }
+
+  private static long latencyNs(long bytes, long tookNs) {
+    return tookNs / Math.ceilDiv(bytes, DiskMeter.MAX_PIECE_BYTES);
   }
 
   /** Evaluates the current interval if it is over, and returns whether it was. */
@@ -126,6 +143,12 @@ final class DeviceModel {
     current = new Interval(nowNs);
     if (ended.commits >= 2 * MIN_COMMITS) {
       restingNs = Math.min(restingNs, (double) ended.commitNs / ended.commits);
+    }
+    // If even these commits were slow, the device's own latency has risen.
+    if (ended.commitsAlone >= MIN_COMMITS) {
+      floorNs = ended.fastestNs;
+    } else if (ended.commitsBesideMinimum >= 2 * MIN_COMMITS) {
+      floorNs = Math.max(floorNs, ended.fastestNs / 2);
     }
     double seconds = lengthNs / SECOND_NS;
     double recent = Math.min(1, lengthNs / RECENT_NS);

@@ -39,7 +39,7 @@ public final class DiskScheduler {
   private long urgentUntilNs;
   private volatile int pieceBytes = DiskMeter.REQUEST_BYTES;
   private volatile boolean isSlow;
-  private volatile boolean writesOnce;
+  private volatile int partsWritingOnce;
   private volatile boolean isBacklogTooLong;
 
   /**
@@ -67,10 +67,10 @@ public final class DiskScheduler {
           updatedNs = nowNs;
           change.accept(nowNs);
           backlog.advance(nowNs, queue.hasWaiting(DiskUse.WRITE_BACK));
-          writesOnce = backlog.writesOnce();
+          partsWritingOnce = backlog.partsWritingOnce();
           isBacklogTooLong = backlog.isTooLong();
-          queue.noteNeededByAppends(writesOnce || isUrgent(nowNs));
-          if (device.advance(nowNs, writesOnce)) {
+          queue.noteNeededByAppends(writesOnce() || isUrgent(nowNs));
+          if (device.advance(nowNs, writesOnce())) {
             pieceBytes = device.pieceBytes();
           }
           isSlow = pieceBytes == DiskMeter.REQUEST_BYTES && queue.hasMissedGoal(nowNs);
@@ -91,9 +91,14 @@ public final class DiskScheduler {
     return nowNs - urgentUntilNs < 0;
   }
 
-  /** Whether small appends too should bypass the journal, because their second copies lag. */
+  /** Whether any log {@linkplain #writesOnce(int) writes once}. */
   public boolean writesOnce() {
-    return writesOnce;
+    return partsWritingOnce > 0;
+  }
+
+  /** Whether a log's small appends too should bypass the journal, because second copies lag. */
+  public boolean writesOnce(int logHash) {
+    return WriteBacklog.partOf(logHash) < partsWritingOnce;
   }
 
   /** Whether journaled appends should wait for the write-back. */
@@ -153,8 +158,8 @@ public final class DiskScheduler {
     update(
         nowNs -> {
           commitTimes.add(tookNs);
-          backlog.noteCommit(bytes);
-          queue.noteCommit(device.noteCommit(bytes, tookNs, nowNs), nowNs);
+          backlog.noteCommit(bytes, tookNs, device.wasDelayed(bytes, tookNs));
+          queue.noteCommit(device.noteCommit(bytes, tookNs, queue.isAtMinimum(), nowNs), nowNs);
         });
   }
 
@@ -237,7 +242,7 @@ public final class DiskScheduler {
       CompletableFuture<T> result = new CompletableFuture<>();
       Stages.runAfter(started, () -> start(work, result));
       dispatch(
-          shard, use.weight == 0 ? unused -> admitted.add(this) : unused -> queue.add(use, this));
+          shard, use.weight == 0 ? unused -> admitted.add(this) : nowNs -> queue.add(use, this, nowNs));
       retryLater();
       return result;
     }

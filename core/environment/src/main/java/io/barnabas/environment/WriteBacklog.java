@@ -3,10 +3,10 @@ package io.barnabas.environment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a device has room for the second copy of journaled records. While write-back has
- * a backlog, the device gets all the work that it will take, and so shows its <em>full rate</em>.
- * Logs write once if twice the journal's bytes come near that rate. A slow sync alone leaves no
- * backlog, because more turns then run at once. Not thread-safe.
+ * Decides which logs write once, because the device has no room for the second copy of journaled
+ * records. A backlog of second copies makes all logs write once. They keep to that only while
+ * producers gain by it, and they return to the journal part by part to see whether the backlog
+ * comes back. Not thread-safe.
  */
 final class WriteBacklog {
   private static final long MIN_PERIOD_NS = 500_000_000;
@@ -14,19 +14,25 @@ final class WriteBacklog {
   /** Longer than a producer or another replica usually pauses. */
   private static final long REVIEW_NS = 3_000_000_000L;
 
-  /** The longest that either way is kept untested, since the device may have changed. */
-  private static final long MAX_KEPT_NS = 200 * REVIEW_NS;
+  /** How often logs that gain by writing once try the journal, since the device may have changed. */
+  private static final long RETURN_NS = 20 * REVIEW_NS;
 
-  // Logs write once above the first share of the full rate, and twice again below the second.
-  private static final double FULL_SHARE = 0.9;
-  private static final double SPARE_SHARE = 0.8;
+  /** Logs write twice for one review after a loss, and twice as long after each further loss. */
+  private static final int MAX_LOSSES = 5;
+
+  /** The logs return in so many parts, so that a full device is overloaded only slightly. */
+  private static final int PARTS = 8;
+
+  /** Rates that differ by less than this count as equal. */
+  private static final double NEARLY = 0.9;
 
   // The traffic of the current period, and the part of it in which write-back had a backlog.
   private long startNs;
   private long journal;
   private long writeBack;
   private long direct;
-  private long catchUp;
+  private long commitNs;
+  private long delayedNs;
   private long backlogBytes;
   private long backlogNs;
 
@@ -39,28 +45,28 @@ final class WriteBacklog {
   /** The size of a journal file, by which the backlog is judged. */
   private long fileBytes = Long.MAX_VALUE;
 
-  /** What the device moved per nanosecond during the backlog; 0 while logs write twice. */
-  private double fullRate;
-
   /** The period before the current one; null if it had too short a backlog to tell. */
   private @Nullable Rates previous;
 
+  private int partsWritingOnce;
   private long changedNs;
 
-  /** Whether logs have taken more by writing once than they could have by writing twice. */
-  private boolean hasPaid;
+  /** The bytes per nanosecond that producers could keep up while logs wrote twice. */
+  private double rateToBeat;
 
-  /** How long logs write twice at least. It doubles each time that writing once has not paid. */
-  private long pauseNs;
+  /** How often in a row writing once has been the slower way. */
+  private int losses;
 
-  /** In bytes per nanosecond: what writing twice takes, and what the device gives. */
-  private record Rates(double needed, double full) {}
+  /** In bytes per nanosecond. {@code full} is what the device moved during the backlog. */
+  private record Rates(double produced, double needed, double full) {}
 
   void noteJournal(long bytesPerFile) {
     fileBytes = Math.min(fileBytes, bytesPerFile);
   }
 
-  void noteCommit(long bytes) {
+  void noteCommit(long bytes, long tookNs, boolean wasDelayed) {
+    commitNs += tookNs;
+    delayedNs += wasDelayed ? tookNs : 0;
     journal += bytes;
     leadBytes += bytes;
   }
@@ -73,7 +79,7 @@ final class WriteBacklog {
         leadBytes -= bytes;
       }
       case APPEND -> direct += bytes;
-      case COLD_READ, REBUILD -> catchUp += bytes;
+      case COLD_READ, REBUILD -> {}
       default -> {
         return; // housekeeping fills whatever is spare
       }
@@ -90,53 +96,80 @@ final class WriteBacklog {
     hasBacklog = isWriteBackWaiting;
     leadBytes = hasBacklog ? Math.max(0, leadBytes) : 0;
     long periodNs = nowNs - startNs;
-    if (writesOnce() && periodNs >= REVIEW_NS) {
+    boolean isLong = periodNs >= REVIEW_NS;
+    if (partsWritingOnce == PARTS) {
+      if (!isLong) {
+        return;
+      }
       review(periodNs);
-    } else if (!writesOnce() && periodNs >= MIN_PERIOD_NS && journal > fileBytes / 4) {
+    } else if ((periodNs >= MIN_PERIOD_NS && journal > fileBytes / 4)
+        || (isLong && partsWritingOnce > 0)) {
       judge(periodNs);
     } else {
       return;
     }
     startNs = nowNs;
-    journal = writeBack = direct = catchUp = backlogBytes = backlogNs = 0;
+    journal = writeBack = direct = commitNs = delayedNs = backlogBytes = backlogNs = 0;
   }
 
   /** Takes two periods, because a stall lowers the rates of one and raises the need of the next. */
   private void judge(long periodNs) {
+    long produced = journal + direct;
     Rates before = previous;
     Rates now =
         new Rates(
-            (2.0 * journal + direct) / periodNs, (double) backlogBytes / Math.max(1, backlogNs));
-    previous = backlogNs > periodNs / 8 ? now : null;
-    if (before == null || previous == null || updatedNs - changedNs < pauseNs) {
+            (double) produced / periodNs,
+            (double) (produced + journal) / periodNs,
+            (double) backlogBytes / Math.max(1, backlogNs));
+    // A backlog beside prompt commits comes from slow syncs or few threads, not from a full device.
+    previous = backlogNs > periodNs / 8 && delayedNs > commitNs / 2 ? now : null;
+    if (partsWritingOnce > 0) {
+      // One period and a margin, so that the return ends before producers have to wait.
+      boolean isFull = previous != null && now.needed() > NEARLY * NEARLY * now.full();
+      rateToBeat = isFull ? Math.min(now.full() / 2, now.produced()) : rateToBeat;
+      change(isFull ? PARTS : partsWritingOnce - 1);
       return;
     }
-    double rate = Math.max(before.full(), now.full());
-    if ((before.needed() + now.needed()) / 2 > FULL_SHARE * rate) {
-      fullRate = rate;
-      previous = null;
-      changedNs = updatedNs;
-      hasPaid = false;
+    boolean isPausing = losses > 0 && updatedNs - changedNs < REVIEW_NS << (losses - 1);
+    if (before != null && previous != null && !isPausing) {
+      double full = Math.max(before.full(), now.full());
+      if ((before.needed() + now.needed()) / 2 > NEARLY * full) {
+        rateToBeat = Math.min(full, before.produced() + now.produced()) / 2;
+        change(PARTS);
+      }
     }
   }
 
   private void review(long periodNs) {
-    double fullBytes = fullRate * periodNs;
-    long moved = journal + writeBack + direct + catchUp;
-    hasPaid |= 2 * (journal + direct) + catchUp > fullBytes;
-    // Otherwise writing twice would fit again, or writing once is the slower way.
-    boolean isNeeded = moved + direct > SPARE_SHARE * fullBytes;
-    boolean isWorkingOff = writeBack > 2 * (journal + direct);
-    boolean isOutdated = SPARE_SHARE * moved > fullBytes || updatedNs - changedNs > MAX_KEPT_NS;
-    if (!(isNeeded || isWorkingOff) || isOutdated) {
-      fullRate = 0;
-      changedNs = updatedNs;
-      pauseNs = hasPaid ? 0 : Math.clamp(2 * pauseNs, REVIEW_NS, MAX_KEPT_NS / 10);
+    // Producers get the share of the write-back too, once the backlog is worked off.
+    double rate = (double) (journal + direct + writeBack) / periodNs;
+    if (rate < NEARLY * rateToBeat) {
+      boolean hasGained = updatedNs - changedNs >= 2 * REVIEW_NS;
+      losses = hasGained ? 0 : Math.min(losses + 1, MAX_LOSSES);
+      change(0);
+      return;
+    }
+    losses = 0;
+    if (NEARLY * NEARLY * rate > 2 * rateToBeat) {
+      change(0); // only a device that has become faster allows more than double
+    } else if (updatedNs - changedNs >= RETURN_NS) {
+      change(PARTS - 1);
     }
   }
 
-  boolean writesOnce() {
-    return fullRate > 0;
+  private void change(int parts) {
+    partsWritingOnce = parts;
+    changedNs = updatedNs;
+    previous = null;
+  }
+
+  /** The logs of the parts below this number write once. */
+  int partsWritingOnce() {
+    return partsWritingOnce;
+  }
+
+  static int partOf(int logHash) {
+    return Math.floorMod(logHash, PARTS);
   }
 
   /** Whether the journal is two files ahead of the write-back. */

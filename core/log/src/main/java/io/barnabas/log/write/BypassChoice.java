@@ -24,6 +24,7 @@ final class BypassChoice {
 
   private final Shard shard;
   private final DiskScheduler device;
+  private final int logHash;
   private final long largeBytes;
 
   /**
@@ -36,14 +37,15 @@ final class BypassChoice {
   private long busyAtNs;
   private double inFlightBytes;
 
-  BypassChoice(Shard shard, DiskScheduler device, long largeBytes) {
+  BypassChoice(Shard shard, DiskScheduler device, int logHash, long largeBytes) {
     this.shard = shard;
     this.device = device;
+    this.logHash = logHash;
     this.largeBytes = largeBytes;
   }
 
   boolean bypasses(WriteStep.Group group) {
-    return (device.writesOnce() && inFlightBytes >= MIN_IN_FLIGHT_BYTES)
+    return (device.writesOnce(logHash) && inFlightBytes >= MIN_IN_FLIGHT_BYTES)
         || (group.sizeBytes() >= largeBytes / SMALLEST_PART
             && group.sizeBytes() >= largeBytes - creditLeft());
   }
@@ -53,7 +55,7 @@ final class BypassChoice {
    * fast device, large groups gain more from being copied and synced in parallel.
    */
   boolean usesRounds() {
-    return (device.writesOnce() && creditLeft() < largeBytes) || device.isSlow();
+    return (device.writesOnce(logHash) && creditLeft() < largeBytes) || device.isSlow();
   }
 
   private long creditLeft() {

@@ -61,7 +61,7 @@ public final class BypassWriter implements LogWriter {
     this.memory = journaled.memory();
     this.syncs = flusher.syncs();
     this.choice =
-        new BypassChoice(flusher.state().shard(), syncs.scheduler(), journaled.bypassBytes());
+        new BypassChoice(flusher.state().shard(), syncs.scheduler(), flusher.state().identity().topicPartition().hashCode(), journaled.bypassBytes());
   }
 
   boolean takes(WriteStep.Group group) {

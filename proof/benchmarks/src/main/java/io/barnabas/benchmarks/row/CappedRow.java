@@ -24,18 +24,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 
 /** Measures Kafka's clients against one broker on a stand-in for a cloud volume. */
 record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
   private static final JsonRecords.Sizes SIZES = new JsonRecords.Sizes(2_500, 15_000);
   private static final int COLD_PARTITIONS = 48;
+  private static final long REPAIRED_BYTES = 1_280_000_000;
   private static final int SPARE_GIGABYTES = 10;
 
   /** By then, retention deletes as many segments as are rolled. */
@@ -50,6 +54,7 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
     CAPPED_BACKUP(40, 48),
     /** Three nodes share the cores, so the rate is lower. */
     CAPPED_REBUILD(20, 48),
+    CAPPED_REPAIR(96, 48),
     CAPPED_IOPS(5, 1_000),
     CAPPED_WIDE(40, 2_000),
     CAPPED_SLOWING(19, 48),
@@ -118,7 +123,7 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
         new CloudVolume(kind, session.data(), SPARE_GIGABYTES + bytesIn(longest) / 1_000_000_000)) {
       switch (load) {
         case CAPPED_BACKUP -> measureBesideBackup(session, volume);
-        case CAPPED_REBUILD -> measureBesideRebuild(session, volume);
+        case CAPPED_REBUILD, CAPPED_REPAIR -> measureBesideRebuild(session, volume);
         default -> {
           try (var broker = BrokerProcess.start(contestant(session), volume.folder())) {
             measureOn(session.of(broker), volume);
@@ -204,54 +209,67 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
   }
 
   /**
-   * Node 1 leads everything. Node 0, on the capped volume, follows the producers' topic and is
-   * given the cold one.
+   * Node 0 has the capped volume, and is assigned a cold topic that node 1 leads. It follows the
+   * producers' topic. For a repair it leads that, and the cold partition is below its minimum.
    */
   private void measureBesideRebuild(Session session, CloudVolume volume) throws IOException {
+    boolean isRepair = load == Load.CAPPED_REPAIR;
+    NewTopic live = topicOn(name(), load.partitions, isRepair ? List.of(0) : List.of(1, 0));
+    Filling cold =
+        isRepair
+            ? new Filling("cold", 1, REPAIRED_BYTES / kind.slowdown(), 32, SIZES.meanBytes())
+            : coldTopic(session);
     try (var nodes =
             ThreeNodes.start(
                 session.contestant(), id -> id == 0 ? volume.folder() : session.data(), List.of());
         var admin = Admin.create(Endpoint.of(nodes.node(1)).settings());
-        var clients = clients(session.of(nodes.node(1)), topicOn(name(), List.of(1, 0)))) {
+        var clients = clients(session.of(nodes.node(1)), live)) {
       clients.prime();
-      Filling cold = coldTopic(session);
-      var id =
-          admin
-              .createTopics(
-                  List.of(
-                      topicOn(cold.topic(), List.of(1))
-                          .configs(Map.of("min.insync.replicas", "1"))))
-              .topicId(cold.topic())
-              .toCompletionStage()
-              .toCompletableFuture()
-              .join();
+      NewTopic created =
+          topicOn(cold.topic(), cold.partitions(), List.of(1))
+              .configs(Map.of("min.insync.replicas", isRepair ? "2" : "1"));
+      var id = join(admin.createTopics(List.of(created)).topicId(cold.topic()));
       cold.into(
           nodes.node(1),
           session.data(),
           new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits()));
       warmUp(session, volume, clients);
       var target = Optional.of(new NewPartitionReassignment(List.of(1, 0)));
-      admin
-          .alterPartitionReassignments(
-              IntStream.range(0, COLD_PARTITIONS)
-                  .boxed()
-                  .collect(
-                      Collectors.toMap(it -> new TopicPartition(cold.topic(), it), _ -> target)))
-          .all()
-          .toCompletionStage()
-          .toCompletableFuture()
-          .join();
+      join(
+          admin
+              .alterPartitionReassignments(
+                  IntStream.range(0, cold.partitions())
+                      .boxed()
+                      .collect(
+                          Collectors.toMap(
+                              it -> new TopicPartition(cold.topic(), it), _ -> target)))
+              .all());
+      var seconds =
+          isRepair ? CompletableFuture.supplyAsync(() -> secondsToReassign(admin)) : null;
       window(session.of(nodes.node(0)), clients);
+      if (seconds != null) {
+        session.record(Metric.CAPPED_REPAIR_SECONDS, seconds.join());
+      }
       volume.uncap();
     }
   }
 
-  private static NewTopic topicOn(String name, List<Integer> replicas) {
+  private static double secondsToReassign(Admin admin) {
+    long startNanos = System.nanoTime();
+    while (!join(admin.listPartitionReassignments().reassignments()).isEmpty()) {
+      LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+    }
+    return (System.nanoTime() - startNanos) / 1e9;
+  }
+
+  private static <T> T join(KafkaFuture<T> result) {
+    return result.toCompletionStage().toCompletableFuture().join();
+  }
+
+  private static NewTopic topicOn(String name, int partitions, List<Integer> replicas) {
     return new NewTopic(
         name,
-        IntStream.range(0, COLD_PARTITIONS)
-            .boxed()
-            .collect(Collectors.toMap(it -> it, _ -> replicas)));
+        IntStream.range(0, partitions).boxed().collect(Collectors.toMap(it -> it, _ -> replicas)));
   }
 
   private long bytesIn(Duration time) {

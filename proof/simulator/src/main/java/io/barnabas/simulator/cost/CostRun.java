@@ -47,7 +47,7 @@ final class CostRun {
     this.row = row;
     keys = new SeededRandomness(~seed);
     world = new SimulatedWorld(seed, DELAYS);
-    cluster = DefaultCluster.start(world, row.nodes(), row.shards(), row.device().caps());
+    cluster = DefaultCluster.start(world, row.nodes(), row.shards(), row.device().capsDuringWarmUp());
     patience = new Patience(world, cluster.watch(), PATIENCE_MS * 1_000_000L);
   }
 
@@ -62,7 +62,7 @@ final class CostRun {
     producers.forEach(it -> it.offer(row.load().bytesPerSecondOn(row.device()) / PRODUCERS));
     run(row.warmUpSeconds());
 
-    row.device().degrade(world, cluster.brokers());
+    row.device().change(world, cluster.brokers());
     if (row.load().hasReplay()) {
       cluster.brokers().forEach(volume -> volume.evictPages(true));
       replay.start(topic);

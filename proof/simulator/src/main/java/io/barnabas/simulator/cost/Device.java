@@ -11,10 +11,15 @@ enum Device {
   GP3("gp3", 125, 3_000, 1_000),
   FEW_REQUESTS("500-iops", 125, 500, 3_000),
   SLOW_SYNC("10ms-sync", 1_000, 50_000, 10_000),
+  /** Its latency rises to that of {@link #SLOW_SYNC}. */
+  SLOWING("slowing", 1_000, 50_000, 1_000),
+  FEWEST_REQUESTS("250-iops", 63, 250, 6_000),
   /** An eighth of gp3, as in the benchmark of three nodes. */
   SMALL("small", 16, 375, 8_000),
   /** A gp3 whose caps fall by half, as when burst credits end. */
   FALLING("falling", 125, 3_000, 1_000),
+  /** A {@link #SMALL} that has had half its caps. */
+  RISING("rising", 16, 375, 8_000),
   /** A gp3 that stalls on the last node only. */
   STALLING("stalling", 125, 3_000, 1_000);
 
@@ -41,16 +46,22 @@ enum Device {
     return new DiskCaps(megabytesPerSecond * 1_000_000L, requestsPerSecond, latencyUs * 1_000L);
   }
 
-  /** Starts this device's trouble, if it has any. */
-  void degrade(SimulatedWorld world, List<SimulatedVolume> volumes) {
-    if (this == FALLING) {
-      DiskCaps full = caps();
-      DiskCaps half =
-          new DiskCaps(full.bytesPerSecond() / 2, full.requestsPerSecond() / 2, full.latencyNs());
-      volumes.forEach(volume -> volume.cap(half));
-    } else if (this == STALLING) {
+  DiskCaps capsDuringWarmUp() {
+    return this == RISING ? halved() : caps();
+  }
+
+  private DiskCaps halved() {
+    DiskCaps full = caps();
+    return new DiskCaps(full.bytesPerSecond() / 2, full.requestsPerSecond() / 2, full.latencyNs());
+  }
+
+  /** Makes this device's change, if it has any. */
+  void change(SimulatedWorld world, List<SimulatedVolume> volumes) {
+    DiskCaps changed = this == FALLING ? halved() : this == SLOWING ? SLOW_SYNC.caps() : caps();
+    volumes.forEach(volume -> volume.cap(changed));
+    if (this == STALLING) {
       volumes.getLast().device().stall(STALL_NS);
-      world.schedule(STALL_INTERVAL_NS, "stall", () -> degrade(world, volumes));
+      world.schedule(STALL_INTERVAL_NS, "stall", () -> change(world, volumes));
     }
   }
 }
