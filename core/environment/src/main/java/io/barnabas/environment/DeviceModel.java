@@ -187,6 +187,10 @@ final class DeviceModel {
     }
   }
 
+  long restingNs() {
+    return (long) restingNs;
+  }
+
   /** Follows the bytes that the device has lately moved, whatever its limit may be. */
   int pieceBytes() {
     double bytes = Math.max(lastBytes, recentBytes) * Math.max(PIECE_NS, 2 * restingNs) / SECOND_NS;

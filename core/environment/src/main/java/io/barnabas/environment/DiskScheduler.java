@@ -38,6 +38,7 @@ public final class DiskScheduler {
   private long updatedNs;
   private long urgentUntilNs;
   private volatile int pieceBytes = DiskMeter.REQUEST_BYTES;
+  private volatile long restingNs;
   private volatile boolean isSlow;
   private volatile int partsWritingOnce;
   private volatile boolean isBacklogTooLong;
@@ -72,6 +73,7 @@ public final class DiskScheduler {
           queue.noteNeededByAppends(writesOnce() || isUrgent(nowNs));
           if (device.advance(nowNs, writesOnce())) {
             pieceBytes = device.pieceBytes();
+            restingNs = device.restingNs();
           }
           isSlow = pieceBytes == DiskMeter.REQUEST_BYTES && queue.hasMissedGoal(nowNs);
         });
@@ -109,6 +111,11 @@ public final class DiskScheduler {
   /** Whether commits have lately had to queue at a device that moves few bytes. */
   public boolean isSlow() {
     return isSlow;
+  }
+
+  /** How long a small write takes on the device at rest. */
+  public long restingNs() {
+    return restingNs;
   }
 
   public DiskLoad load() {

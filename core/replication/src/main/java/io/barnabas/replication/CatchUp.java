@@ -38,6 +38,14 @@ final class CatchUp {
     isGaining = endOffset - firstOffset >= MIN_PACE * (leadersHighWatermark - firstHighWatermark);
   }
 
+  /**
+   * Each response waits for several syncs, behind the writes of producers. So a replica that its
+   * partition waits for takes larger steps, and with them a larger share of a full disk.
+   */
+  static int fetchBytes(int maxBytes, boolean isAwaited) {
+    return isAwaited ? Math.clamp(4L * maxBytes, maxBytes, Math.max(maxBytes, 4 << 20)) : maxBytes;
+  }
+
   boolean isFarBehind() {
     return isFarBehind;
   }

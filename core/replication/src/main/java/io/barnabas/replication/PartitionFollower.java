@@ -145,7 +145,7 @@ public final class PartitionFollower implements Role {
             log.writtenOffset(),
             whole().lastEpoch(),
             replica.durableStart.offset(),
-            maxBytes);
+            CatchUp.fetchBytes(maxBytes, isRebuilding() && isBelowMinimum()));
   }
 
   /** Has the fetcher call {@link #next} again, which it otherwise does only after a response. */

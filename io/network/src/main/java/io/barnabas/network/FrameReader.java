@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the frames in what a connection reads: a length of four bytes, then that many bytes. Frames
  * are handed out where they were read. A frame that does not fit moves to larger memory, which
- * grows with what arrived, never with what the length claims. A frame that is too long for direct
+ * grows with what has arrived of it or of the frame before, never with what the length claims. A frame that is too long for direct
  * memory passes through it to a {@link LargeFrame}. One shard.
  *
  * <p>The order of calls is: {@link #target}, the socket is read into it, {@link #nextFrame} until
@@ -33,6 +33,7 @@ final class FrameReader {
   private @Nullable LargeFrame large;
   private int parsed;
   private int deniedBytes;
+  private int lastFrameBytes;
 
   FrameReader(ConnectionMemory account, HeapFrames heap, int maxFrameBytes) {
     this.account = account;
@@ -183,7 +184,9 @@ final class FrameReader {
     if (arrived < LENGTH_BYTES) {
       return next;
     }
-    long grown = Math.max((long) arrived * GROWTH, arrived + next);
+    // A frame that will move to the heap gains nothing from a head start.
+    int seen = from.getInt(parsed) > heap.maxDirectBytes ? arrived : Math.max(arrived, lastFrameBytes);
+    long grown = Math.max((long) seen * GROWTH, arrived + next);
     long wanted = Math.max((long) LENGTH_BYTES + from.getInt(parsed), arrived + next);
     // The last step starts from a quarter, so old and new memory come to 1.25 frames.
     long quarter = Math.max(Math.ceilDiv(wanted, GROWTH), arrived + next);
@@ -202,6 +205,7 @@ final class FrameReader {
     }
     int start = parsed + LENGTH_BYTES;
     parsed = start + length;
+    lastFrameBytes = length;
     deniedBytes = 0;
     return new Frame(current.lend(start, length), current, null);
   }

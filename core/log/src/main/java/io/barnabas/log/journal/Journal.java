@@ -29,6 +29,7 @@ public final class Journal {
 
   private final CommitLane<JournalRequest, Long> lane;
   private final CommitLane<SegmentRounds.Append, Optional<IOException>> rounds;
+  private final DiskScheduler scheduler;
   private final JournalTerms terms;
   private final JournalBound bound;
   private final RecoveredEntries recovered;
@@ -48,7 +49,7 @@ public final class Journal {
     this.recovered = found.entries();
     this.foundSequence = found.files().lastSequence();
     this.loss = found.loss();
-    DiskScheduler scheduler = disk.scheduler(shard.clock());
+    this.scheduler = disk.scheduler(shard.clock());
     scheduler.noteJournal(terms.fileBytes());
     this.bound =
         new JournalBound(
@@ -116,6 +117,11 @@ public final class Journal {
   /** Whether records that earlier runs have acknowledged may be missing. */
   public DataLoss loss() {
     return loss;
+  }
+
+  /** How long a small commit takes on the device at rest. */
+  public long restingNs() {
+    return scheduler.restingNs();
   }
 
   public JournalTerms terms() {

@@ -65,7 +65,7 @@ public final class Flusher {
 
     this.state = state;
     this.syncs = new SegmentSyncs(state, lane, onFailure);
-    this.writeBack = new WriteBack(syncs);
+    this.writeBack = new WriteBack(state.shard().timers(), syncs);
     this.source = source;
     this.recoveryPoint = recoveryPoint;
     this.flushedOffset = recoveryPoint;

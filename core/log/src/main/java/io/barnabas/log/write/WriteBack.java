@@ -2,6 +2,7 @@ package io.barnabas.log.write;
 
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.Stages;
+import io.barnabas.environment.Timers;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -21,17 +22,22 @@ import org.jspecify.annotations.Nullable;
  * them. Confined to the log's shard.
  */
 final class WriteBack {
-  /** Less is not worth a request of its own, and waits for the log's flush. */
+  /** Less is not worth a request of its own, and waits for more. */
   private static final int MIN_BYTES = 64 << 10;
+
+  /** Linux writes all files that are still dirty after half a minute, in one burst. */
+  private static final long MAX_DIRTY_MS = 3_000;
 
   private static final int TURN_BYTES = 4 << 20;
 
   /** The backlog of a single log, which never waits for a second turn. */
   private static final long MAX_DIRTY_BYTES = 16 << 20;
 
+  private final Timers timers;
   private final SegmentSyncs syncs;
   private final List<Range> dirty = new ArrayList<>(0);
   private @Nullable CompletableFuture<Void> turn;
+  private Timers.@Nullable Timer overdue;
   private long dirtyBytes;
   private boolean isClosed;
 
@@ -51,7 +57,8 @@ final class WriteBack {
     }
   }
 
-  WriteBack(SegmentSyncs syncs) {
+  WriteBack(Timers timers, SegmentSyncs syncs) {
+    this.timers = timers;
     this.syncs = syncs;
   }
 
@@ -67,13 +74,26 @@ final class WriteBack {
     dirty.add(
         continues ? new Range(range.paths(), dirty.removeLast().start(), range.end()) : range);
     dirtyBytes += range.end() - range.start();
-    askForTurn();
+    askWhenDue();
+  }
+
+  private void askWhenDue() {
+    if (turn == null && dirtyBytes >= MIN_BYTES) {
+      askForTurn();
+    } else if (turn == null && dirtyBytes > 0 && overdue == null) {
+      overdue = timers.schedule(MAX_DIRTY_MS, this::askForTurn);
+    }
+  }
+
+  private void cancelTimer() {
+    if (overdue != null) {
+      overdue.cancel();
+      overdue = null;
+    }
   }
 
   private void askForTurn() {
-    if (turn != null || dirtyBytes < MIN_BYTES) {
-      return;
-    }
+    cancelTimer();
     CompletableFuture<Void> asked = new CompletableFuture<>();
     turn = asked;
     Stages.whenDone(
@@ -86,13 +106,14 @@ final class WriteBack {
                         : syncs.ofSegment(DiskUse.WRITE_BACK, take(TURN_BYTES, false))),
         (_, _) -> {
           turn = null;
-          askForTurn();
+          askWhenDue();
           asked.complete(null);
         });
   }
 
   /** Hands all that is left over to a sync, which has to run the result first. */
   FileChange takeForSync() {
+    cancelTimer();
     return take(dirtyBytes, true);
   }
 
@@ -128,6 +149,7 @@ final class WriteBack {
   /** The files are about to be replaced or recovered. */
   void close() {
     isClosed = true;
+    cancelTimer();
     dirty.clear();
     dirtyBytes = 0;
   }

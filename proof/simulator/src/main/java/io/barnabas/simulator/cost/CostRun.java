@@ -15,6 +15,14 @@ import io.barnabas.simulator.cluster.DefaultCluster;
 import io.barnabas.simulator.cluster.Guest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
+import io.barnabas.protocol.message.AlterPartitionReassignmentsResponse;
+import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
+import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
+
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -23,6 +31,8 @@ import java.util.stream.LongStream;
 /** Measures one row: two producers and a consumer, as in the benchmarks on capped volumes. */
 final class CostRun {
   private static final String TOPIC = "topic";
+  private static final String COLD_TOPIC = "cold";
+  private static final long COLD_BYTES = 160_000_000;
   private static final int PRODUCERS = 2;
   private static final long SECOND_NS = 1_000_000_000;
   private static final int PATIENCE_MS = 300_000;
@@ -54,7 +64,8 @@ final class CostRun {
   Cost measure() {
     separateNodes();
     Meter meter = new Meter(cluster);
-    TopicView topic = createTopic();
+    TopicView topic = createTopic(TOPIC, row.partitions(), row.nodes());
+    TopicView cold = row.load().beside() == Load.Beside.REPAIR ? filledPartition() : null;
     List<SteadyProducer> producers = primedProducers(topic);
     TopicConsumer live = new TopicConsumer(ClientProcess.start(cluster), cluster.watch());
     TopicConsumer replay = new TopicConsumer(ClientProcess.start(cluster), cluster.watch());
@@ -63,9 +74,13 @@ final class CostRun {
     run(row.warmUpSeconds());
 
     row.device().change(world, cluster.brokers());
-    if (row.load().hasReplay()) {
+    if (row.load().beside() == Load.Beside.REPLAY) {
       cluster.brokers().forEach(volume -> volume.evictPages(true));
       replay.start(topic);
+    }
+    long coldBefore = coldBytes();
+    if (cold != null) {
+      reassign(cold, topic.partition(0).replicas());
     }
     Counts before = meter.read();
     long consumedBefore = live.records();
@@ -75,7 +90,9 @@ final class CostRun {
         row,
         latenciesNs.build(),
         live.records() - consumedBefore,
-        replay.records(),
+        cold == null
+            ? replay.records()
+            : (coldBytes() - coldBefore) / (row.nodes() - 1) / SteadyProducer.RECORD_BYTES,
         meter.read().since(before));
   }
 
@@ -87,12 +104,40 @@ final class CostRun {
     }
   }
 
-  private TopicView createTopic() {
+  private TopicView filledPartition() {
+    TopicView cold = createTopic(COLD_TOPIC, 1, 1);
+    SteadyProducer producer = producerTo(cold, _ -> {});
+    while (coldBytes() < COLD_BYTES) {
+      IntStream.range(0, 1_000).forEach(_ -> producer.prime());
+      patience.require(producer::isIdle, "A partition takes no record");
+    }
+    return cold;
+  }
+
+  /** Of all replicas. */
+  private long coldBytes() {
+    return cluster.brokers().stream()
+        .flatMap(it -> it.fileSizes().entrySet().stream())
+        .filter(it -> it.getKey().toString().matches(".*/" + COLD_TOPIC + "-0/\\d+\\.log"))
+        .mapToLong(Map.Entry::getValue)
+        .sum();
+  }
+
+  private void reassign(TopicView topic, List<Integer> replicas) {
+    var moved =
+        new ReassignableTopic()
+            .name(topic.name())
+            .partitions(List.of(new ReassignablePartition().replicas(replicas)));
+    var request = new AlterPartitionReassignmentsRequest().topics(List.of(moved));
+    await(
+        ClientProcess.start(cluster),
+        it -> it.brokers().askAny(request, AlterPartitionReassignmentsResponse.class));
+  }
+
+  private TopicView createTopic(String name, int partitions, int replicas) {
     CreatableTopic topic =
         new CreatableTopic()
-            .name(TOPIC)
-            .numPartitions(row.partitions())
-            .replicationFactor((short) row.nodes());
+.name(name).numPartitions(partitions).replicationFactor((short) replicas);
     CreateTopicsRequest request =
         new CreateTopicsRequest().topics(List.of(topic)).timeoutMs(PATIENCE_MS);
     ClientProcess admin = ClientProcess.start(cluster);
@@ -101,7 +146,7 @@ final class CostRun {
     if (response.topics().getFirst().errorCode() != ErrorCode.NONE.code()) {
       throw new Violation("The topic was not created: " + response);
     }
-    return await(admin, it -> it.topics().topic(TOPIC, PATIENCE_MS));
+    return await(admin, it -> it.topics().topic(name, PATIENCE_MS));
   }
 
   private <T> T await(ClientProcess client, Function<ClientProcess, CompletionStage<T>> call) {
@@ -114,16 +159,18 @@ final class CostRun {
   private List<SteadyProducer> primedProducers(TopicView topic) {
     List<SteadyProducer> producers = new ArrayList<>();
     while (producers.size() < PRODUCERS) {
-      ClientProcess client = ClientProcess.start(cluster);
-      await(client, it -> it.topics().topic(TOPIC, PATIENCE_MS));
-      SteadyProducer producer =
-          new SteadyProducer(
-              client, topic, keys.fork(), cluster.watch(), ns -> latenciesNs.add(ns));
+      SteadyProducer producer = producerTo(topic, ns -> latenciesNs.add(ns));
       producer.prime();
       patience.require(producer::isIdle, "A partition takes no record");
       producers.add(producer);
     }
     return producers;
+  }
+
+  private SteadyProducer producerTo(TopicView topic, LongConsumer onAcknowledged) {
+    ClientProcess client = ClientProcess.start(cluster);
+    await(client, it -> it.topics().topic(topic.name(), PATIENCE_MS));
+    return new SteadyProducer(client, topic, keys.fork(), cluster.watch(), onAcknowledged);
   }
 
   private void run(int seconds) {

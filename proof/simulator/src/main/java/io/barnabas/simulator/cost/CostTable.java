@@ -10,6 +10,7 @@ import static io.barnabas.simulator.cost.Device.STALLING;
 import static io.barnabas.simulator.cost.Load.ABOVE;
 import static io.barnabas.simulator.cost.Load.ABOVE_WITH_REPLAY;
 import static io.barnabas.simulator.cost.Load.THIRD;
+import static io.barnabas.simulator.cost.Load.THREE_QUARTERS_WITH_REPAIR;
 import static io.barnabas.simulator.cost.Load.FIFTIETH;
 import static io.barnabas.simulator.cost.Load.TENTH;
 import static io.barnabas.simulator.cost.Load.TWENTY_FIFTH;
@@ -60,6 +61,7 @@ final class CostTable {
           new Row(SMALL, 1, 3, 48, ABOVE, 20, 20),
           new Row(SMALL, 1, 3, 48, ABOVE_WITH_REPLAY, 30, 20),
           new Row(SMALL, 3, 3, 48, ABOVE, 15, 15),
+          new Row(SMALL, 3, 3, 48, THREE_QUARTERS_WITH_REPAIR, 20, 12),
           new Row(FALLING, 1, 3, 48, THIRD, 4, 15),
           new Row(RISING, 1, 3, 48, THIRD, 30, 240),
           new Row(STALLING, 3, 3, 48, THIRD, 4, 4));
