@@ -66,6 +66,7 @@ final class BatchRetention {
       return retainMarker(batch);
     }
     transactions.pass(batch);
+    survivors.advanceTo(volume, batch);
     if (transactions.isAborted(batch) || survivors.isReplaced(batch)) {
       return withoutRecords(batch, batch.recordCount());
     }

@@ -5,11 +5,11 @@ import static io.barnabas.environment.Stages.recovery;
 import io.barnabas.environment.Defects;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Stages;
+import io.barnabas.log.FileChange;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.segment.Segment;
-import io.barnabas.log.segment.Segments;
 import io.barnabas.log.segment.SwapFiles;
 import io.barnabas.log.state.LogState;
 import io.barnabas.record.InvalidBatchException;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Compacts one log: of each key only the latest record stays. One pass reads the dirty part for the
  * latest offset of each key, then writes all segments up to there anew, a group of them at a time,
- * and swaps each group in. Nothing of it waits on the shard, and appends and reads go on meanwhile.
+ * and swaps each group in. If the keys do not fit into memory, they go through a {@link KeySpill}. Nothing of it waits on the shard, and appends and reads go on meanwhile.
  */
 public final class LogCleaner {
   private static final Logger LOG = LoggerFactory.getLogger(LogCleaner.class);
@@ -112,7 +112,7 @@ public final class LogCleaner {
             () ->
                 state.config().compaction() instanceof LogConfig.Compaction.BySummary
                     ? passBySummary(plan, lane, slices)
-                    : newMap(plan, lane, limits.get()).thenCompose(map -> pass(plan, map, slices))),
+                    : new PassByKey(plan, lane, slices, limits.get()).run()),
         (end, error) -> {
           running = null;
           Defects.guard(error == null ? () -> onCleaned(plan, slices, end) : () -> onFailed(error));
@@ -137,35 +137,81 @@ public final class LogCleaner {
         .thenApply(_ -> plan.toOffset());
   }
 
-  private CompletionStage<Long> pass(CleaningPlan plan, OffsetMap map, CleaningSlices slices) {
-    Segments segments = state.segments();
-    OffsetMapping mapping =
-        new OffsetMapping(
-            CleaningSource.of(plan.dirty(), state, progress.cleanedOffset()),
-            plan.fromOffset(),
-            map,
-            new FinishedTransactions(segments, plan.toOffset()));
-    FinishedTransactions transactions = new FinishedTransactions(segments, plan.toOffset());
-    return slices
-        .run(mapping)
-        .thenCompose(
-            _ -> {
-              long endOffset = mapping.isFull() ? map.latestOffset() + 1 : plan.toOffset();
-              return rewrite(plan, endOffset, retention(map, transactions), slices)
-                  .thenApply(_ -> endOffset);
-            });
-  }
+  /** Each stage completes with the offset below which the log is clean. */
+  private final class PassByKey {
+    /** Linear probing takes 50 steps to miss a key in a map that is 90% full, and 3 at 50%. */
+    private static final double PREFERRED_LOAD = 0.5;
 
-  /**
-   * A map no larger than if every offset had a key of its own. It may be many megabytes, which take
-   * their time to fill, so it is made off the shard.
-   */
-  private CompletionStage<OffsetMap> newMap(CleaningPlan plan, Lane lane, CleanerLimits limits) {
-    double most = (plan.toOffset() - plan.fromOffset()) / limits.loadFactor() + 2;
-    int slots = (int) Math.min(most, OffsetMap.slotsIn(limits.dedupeBufferBytes()));
-    long saltHigh = state.shard().randomness().nextLong();
-    long saltLow = state.shard().randomness().nextLong();
-    return lane.submit(_ -> new OffsetMap(slots, limits.loadFactor(), saltHigh, saltLow));
+    private final CleaningPlan plan;
+    private final Lane lane;
+    private final CleaningSlices slices;
+    private final CleanerLimits limits;
+    private final KeyHashes keys;
+    private final FinishedTransactions transactions;
+
+    PassByKey(CleaningPlan plan, Lane lane, CleaningSlices slices, CleanerLimits limits) {
+      this.plan = plan;
+      this.lane = lane;
+      this.slices = slices;
+      this.limits = limits;
+      var randomness = state.shard().randomness();
+      this.keys = new KeyHashes(randomness.nextLong(), randomness.nextLong());
+      this.transactions = new FinishedTransactions(state.segments(), plan.toOffset());
+    }
+
+    CompletionStage<Long> run() {
+      return mapDirtyKeys().thenCompose(map -> map.isFull() ? spill() : rewriteBy(map));
+    }
+
+    /** The map may be many megabytes, which take their time to fill, so it is made off the shard. */
+    private CompletionStage<OffsetMap> mapDirtyKeys() {
+      double load = Math.min(PREFERRED_LOAD, limits.loadFactor());
+      double most = (plan.toOffset() - plan.fromOffset()) / load + 2;
+      int slots = (int) Math.min(most, OffsetMap.slotsIn(limits.dedupeBufferBytes()));
+      return lane.submit(_ -> new OffsetMap(slots, limits.loadFactor(), keys))
+          .thenCompose(
+              map -> slices.run(mapping(plan.dirty(), plan.fromOffset(), map)).thenApply(_ -> map));
+    }
+
+    private OffsetMapping mapping(
+        List<Segment> segments, long fromOffset, OffsetMapping.Target target) {
+      return new OffsetMapping(
+          CleaningSource.of(segments, state, progress.cleanedOffset()),
+          fromOffset,
+          keys,
+          target,
+          new FinishedTransactions(state.segments(), plan.toOffset()));
+    }
+
+    /** The full map is not kept for a refusal, because the spill needs its memory. */
+    private CompletionStage<Long> spill() {
+      KeySpill spill = new KeySpill(plan, limits, keys, into -> mapping(plan.segments(), 0, into));
+      return slices
+          .run(spill)
+          .thenCompose(_ -> spill.isFull() ? inPart(spill) : rewriteBy(spill.survivors(), spill.endOffset()))
+          .thenCompose(end -> slices.once(spill::discard).thenApply(_ -> end))
+          .exceptionallyCompose(recovery(error -> discard(spill::discard, slices, error)));
+    }
+
+    private CompletionStage<Long> inPart(KeySpill refused) {
+      LOG.info(
+          "{} needs several cleanings: its keys exceed log.cleaner.dedupe.buffer.size, and {}",
+          state.identity().topicPartition(),
+          refused.refusal());
+      return slices
+          .once(refused::discard)
+          .thenCompose(_ -> mapDirtyKeys())
+          .thenCompose(this::rewriteBy);
+    }
+
+    private CompletionStage<Long> rewriteBy(OffsetMap map) {
+      return rewriteBy(map, map.isFull() ? map.latestOffset() + 1 : plan.toOffset());
+    }
+
+    private CompletionStage<Long> rewriteBy(Survivors survivors, long endOffset) {
+      return rewrite(plan, endOffset, retention(survivors, transactions), slices)
+          .thenApply(_ -> endOffset);
+    }
   }
 
   private BatchRetention retention(Survivors survivors, FinishedTransactions transactions) {
@@ -215,13 +261,13 @@ public final class LogCleaner {
                   .thenApply(
                       _ -> Optional.of(cleaned.getLast()).filter(_ -> rewrite.endsInPlaceholder()));
             })
-        .exceptionallyCompose(recovery(error -> discard(rewrite, slices, error)));
+        .exceptionallyCompose(recovery(error -> discard(rewrite::discard, slices, error)));
   }
 
   /** What is left over is of no harm, and goes at the next start if it does not now. */
   private static <T> CompletionStage<T> discard(
-      SegmentRewrite rewrite, CleaningSlices slices, Throwable error) {
-    return Stages.settled(slices.once(rewrite::discard))
+      FileChange deletion, CleaningSlices slices, Throwable error) {
+    return Stages.settled(slices.once(deletion))
         .thenCompose(_ -> CompletableFuture.failedFuture(error));
   }
 

@@ -4,11 +4,15 @@ import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordScanner;
 import io.barnabas.record.legacy.LegacyMessages;
-import java.util.function.ObjIntConsumer;
 
 /** Iterates over a stored batch's records, which earlier releases may not have validated. */
 final class StoredRecords {
   private StoredRecords() {}
+
+  /** Takes a record and its index in the batch. */
+  interface Visitor<E extends Exception> {
+    void accept(RecordScanner record, int index) throws E;
+  }
 
   static RecordScanner scan(RecordBatch batch) {
     return LegacyMessages.scanAnyFormat(batch, Long.MAX_VALUE);
@@ -19,7 +23,7 @@ final class StoredRecords {
    *
    * @throws InvalidBatchException if a record is malformed, or its offset is out of order
    */
-  static int forEach(RecordBatch batch, ObjIntConsumer<RecordScanner> visitor) {
+  static <E extends Exception> int forEach(RecordBatch batch, Visitor<E> visitor) throws E {
     long previous = batch.isLegacy() ? -1 : batch.baseOffset() - 1;
     long lastOffset = batch.lastOffset();
     int count = 0;

@@ -13,6 +13,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class OffsetMapTest {
+  private final KeyHashes hashes = new KeyHashes(1, 2);
+
   private static ByteBuffer key(int number) {
     return StandardCharsets.UTF_8.encode("key-" + number);
   }
@@ -24,10 +26,15 @@ class OffsetMapTest {
   }
 
   /** Returns whether the map had room for the key. */
-  private static boolean put(OffsetMap map, int number, long offset) {
-    StoredRecords.forEach(batchOf(number, offset), (record, _) -> map.stage(record));
-    map.putStaged();
+  private boolean put(OffsetMap map, int number, long offset) {
+    StoredRecords.forEach(batchOf(number, offset), (record, _) -> hashes.add(record));
+    putHashes(map);
     return !map.isFull();
+  }
+
+  private void putHashes(OffsetMap map) {
+    map.put(hashes);
+    hashes.clear();
   }
 
   private static long find(OffsetMap map, int number) {
@@ -39,7 +46,7 @@ class OffsetMapTest {
   @Test
   void itKnowsTheLatestOffsetOfEachKey() {
     Random chance = new Random(5);
-    OffsetMap map = new OffsetMap(700, 0.9, 1, 2);
+    OffsetMap map = new OffsetMap(700, 0.9, hashes);
     Map<Integer, Long> expected = new HashMap<>();
     for (long offset = 0; offset < 5_000; offset++) {
       int number = chance.nextInt(600);
@@ -54,7 +61,7 @@ class OffsetMapTest {
 
   @Test
   void itTakesKnownKeysWhenItIsFullAndNoOthers() {
-    OffsetMap map = new OffsetMap(10, 0.5, 1, 2);
+    OffsetMap map = new OffsetMap(10, 0.5, hashes);
     for (int number = 0; number < 5; number++) {
       assertThat(put(map, number, number)).isTrue();
     }
@@ -69,21 +76,24 @@ class OffsetMapTest {
   void aRecordIsReplacedExactlyIfALaterOneWithItsKeyWasPut() {
     Random chance = new Random(5);
     for (int round = 0; round < 40; round++) {
-      int[] keys = chance.ints(2 * OffsetMap.MAX_STAGED + 99, 0, 1 + chance.nextInt(300)).toArray();
+      int[] keys = chance.ints(2 * KeyHashes.CAPACITY + 99, 0, 1 + chance.nextInt(300)).toArray();
       RecordBatchBuilder builder = new RecordBatchBuilder(CompressionType.NONE, 0);
       for (int number : keys) {
         builder.add(0, key(number), null);
       }
       RecordBatch batch = RecordBatch.at(builder.build(), 0);
-      OffsetMap map = new OffsetMap(chance.nextInt(500), 0.9, round, 2);
+      OffsetMap map = new OffsetMap(chance.nextInt(500), 0.9, hashes);
       StoredRecords.forEach(
           batch,
           (record, index) -> {
             if (index >= 50) {
-              map.stage(record);
+              hashes.add(record);
+            }
+            if (hashes.isFull()) {
+              putHashes(map);
             }
           });
-      map.putStaged();
+      putHashes(map);
       int[] latest = new int[300];
       for (int offset = 50; offset <= map.latestOffset(); offset++) {
         latest[keys[offset]] = offset;
@@ -98,7 +108,7 @@ class OffsetMapTest {
 
   @Test
   void theSmallestMapHoldsAKey() {
-    OffsetMap map = new OffsetMap(0, 0.1, 1, 2);
+    OffsetMap map = new OffsetMap(0, 0.1, hashes);
     assertThat(put(map, 1, 3)).isTrue();
     assertThat(put(map, 2, 4)).isFalse();
     assertThat(find(map, 2)).isEqualTo(OffsetMap.NONE);
