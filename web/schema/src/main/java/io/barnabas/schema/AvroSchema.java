@@ -7,6 +7,7 @@ import io.barnabas.schema.avro.AvroParser;
 import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.limit.SchemaJson;
 import java.util.List;
+import java.util.Optional;
 import org.apache.avro.Schema;
 
 /**
@@ -77,13 +78,7 @@ public final class AvroSchema implements ParsedSchema {
     if (!canonical.references().isEmpty() || other.canonical.references().isEmpty()) {
       return normalized.equals(other.normalized);
     }
-    try {
-      return normalized.schema().equals(AvroNormalizer.normalize(other.avro.toString()));
-    } catch (InvalidSchemaException _) {
-      // With its references inlined, the stored schema exceeds the limits, so it can't equal this
-      // one.
-      return false;
-    }
+    return other.inlined().equals(Optional.of(normalized.schema()));
   }
 
   /** Confluent converts a default to its field's type: 1 becomes 1.0, and a float is rounded. */
@@ -106,6 +101,24 @@ public final class AvroSchema implements ParsedSchema {
       return other.doubleValue() == one.doubleValue() || other.doubleValue() == rounded ? 0 : 1;
     }
     return one.equals(other) ? 0 : 1;
+  }
+
+  @Override
+  public int[] matchHashes() {
+    int own = SchemaJson.looseHash(normalized.schema());
+    if (canonical.references().isEmpty()) {
+      return new int[] {own};
+    }
+    return new int[] {own + normalized.references().hashCode(), inlined().map(SchemaJson::looseHash).orElse(own)};
+  }
+
+  /** The normalized text with the referenced types in place; empty if that exceeds the limits. */
+  private Optional<String> inlined() {
+    try {
+      return Optional.of(AvroNormalizer.normalize(avro.toString()));
+    } catch (InvalidSchemaException _) {
+      return Optional.empty();
+    }
   }
 
   /** The format {@code resolved} inlines the referenced types. */

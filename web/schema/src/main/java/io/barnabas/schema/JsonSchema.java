@@ -67,6 +67,11 @@ public final class JsonSchema implements ParsedSchema {
   }
 
   @Override
+  public int[] matchHashes() {
+    return new int[] {SchemaJson.looseHash(normalized.schema()) + normalized.references().hashCode()};
+  }
+
+  @Override
   public String formatted(String format) {
     return canonical.schema();
   }

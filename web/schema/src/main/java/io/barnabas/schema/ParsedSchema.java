@@ -26,6 +26,13 @@ public sealed interface ParsedSchema permits AvroSchema, ProtobufSchema, JsonSch
   boolean mayBeNormalizedAs(ParsedSchema stored);
 
   /**
+   * Hashes for an index of schemas. Two schemas share one of them if their normalized forms are
+   * equal, or if one {@link #mayBeStoredAs} or {@link #mayBeNormalizedAs} the other. They are never
+   * stored, so they may change between releases.
+   */
+  int[] matchHashes();
+
+  /**
    * The text in a {@code format} of the registry's API, such as Protobuf's {@code serialized}. A
    * format that this type does not have gives the canonical text.
    */

@@ -64,6 +64,11 @@ public final class ProtobufSchema implements ParsedSchema {
         && file.isNormalizedAlike(other.file);
   }
 
+  @Override
+  public int[] matchHashes() {
+    return new int[] {file.flattened().orElse(normalized.schema()).hashCode() + normalized.references().hashCode(), normalized.schema().hashCode() + normalized.references().hashCode()};
+  }
+
   /** The format {@code serialized} is the file's descriptor in Base64. */
   @Override
   public String formatted(String format) {

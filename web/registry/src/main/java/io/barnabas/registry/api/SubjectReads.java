@@ -107,8 +107,7 @@ record SubjectReads(Registry registry) {
     RegistryState state = target.state();
     state.require(target.subject(), -1, withDeleted);
     StoredVersion found =
-        state.versions(target.subject()).reversed().stream()
-            .filter(it -> withDeleted || it.isLive())
+        state.newestFirst(target.subject(), withDeleted)
             .filter(it -> hasProperties(it, keys, values))
             .findFirst()
             .orElseThrow(() -> RegistryError.SCHEMA_NOT_FOUND.because("Schema not found"));

@@ -11,6 +11,7 @@ import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.limit.InvalidSchemaException;
 import io.barnabas.schema.protobuf.ProtoFile;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -209,12 +211,9 @@ final class Candidate {
     List<StoredVersion> holders =
         Stream.of(content.text(), identity())
             .distinct()
-            .flatMap(text -> state.withGuid(guidOf(text)).stream())
-            .filter(it -> it.context().equals(context))
-            .map(StoredVersion::id)
+            .flatMap(text -> state.servedWithGuid(context, guidOf(text)).stream())
             .distinct()
-            .sorted()
-            .map(id -> state.withId(context, id).getLast())
+            .sorted(Comparator.comparingInt(StoredVersion::id))
             .filter(it -> !(it.isCanonical() && isShifted()))
             .filter(this::isSameAs)
             .toList();
@@ -240,34 +239,52 @@ final class Candidate {
       RegistryState state, String subject, Submission submission, boolean withDeleted) {
     return isNormalized(submission, Settings.config(state, subject))
         ? Optional.empty()
-        : possible(state, subject, submission, withDeleted)
-            .filter(it -> it.content().text().equals(submission.text()))
-            .findFirst();
+        : Optional.ofNullable(submission.text())
+            .flatMap(text -> withText(state, subject, submission, text, withDeleted));
+  }
+
+  private static Optional<StoredVersion> withText(
+      RegistryState state, String subject, Submission submission, SchemaText text, boolean withDeleted) {
+    return state.search(subject, it -> it.withHash(new int[] {text.hashCode()}, withDeleted)).stream()
+        .filter(it -> it.content().text().equals(text) && isPossible(submission, it))
+        .findFirst();
   }
 
   /** Finds the subject's version that matches this schema most closely; on a tie, the newest. */
   Optional<StoredVersion> registered(boolean withDeleted) {
-    List<StoredVersion> possible = possible(state, subject, submission, withDeleted).toList();
+    return withText(state, subject, submission, isNormalized ? comparable : sent, withDeleted)
+        .or(() -> withText(state, subject, submission, isNormalized ? sent : comparable, withDeleted))
+        .or(() -> closestOf(similar(withDeleted)));
+  }
+
+  private Optional<StoredVersion> closestOf(List<StoredVersion> similar) {
     return Stream.<Predicate<StoredVersion>>of(
-            it -> it.content().text().equals(isNormalized ? comparable : sent),
-            it -> it.content().text().equals(isNormalized ? sent : comparable),
             it -> isReprinted(it, UnaryOperator.identity()),
             it -> isReprinted(it, words -> words.stream().sorted().toList()),
             this::isSpeltOtherwise,
             this::isStoredOtherwise,
             it -> isNormalized && it.isForeign() && matches(it, parsed::mayBeNormalizedAs))
-        .flatMap(isMatch -> possible.stream().filter(isMatch).findFirst().stream())
+        .flatMap(isMatch -> similar.stream().filter(isMatch).findFirst().stream())
         .findFirst();
   }
 
-  /** The versions that match the submission's id, version, metadata and rules, newest first. */
-  private static Stream<StoredVersion> possible(
-      RegistryState state, String subject, Submission submission, boolean withDeleted) {
-    return state.versions(subject).reversed().stream()
-        .filter(it -> withDeleted || it.isLive())
-        .filter(it -> submission.id() == 0 || submission.id() == it.id())
-        .filter(it -> submission.version() == 0 || submission.version() == it.version())
-        .filter(it -> Contracts.match(submission, it));
+  /** The versions that may be this schema in another text, newest first. */
+  private List<StoredVersion> similar(boolean withDeleted) {
+    for (StoredVersion stored : state.search(subject, it -> it.unhashed(withDeleted))) {
+      // An unparsable version is tried again, because its references may be imported later.
+      parsed(stored).ifPresent(it -> state.noteMatchHashes(stored, it.matchHashes()));
+    }
+    int[] hashes = IntStream.concat(IntStream.of(SubjectVersions.hashOf(normalHash, parsed.canonical())), IntStream.of(parsed.matchHashes())).toArray();
+    return state.search(subject, it -> it.withHash(hashes, withDeleted)).stream()
+        .filter(it -> isPossible(submission, it))
+        .toList();
+  }
+
+  /** Whether a version has the submission's id, version, metadata and rules. */
+  private static boolean isPossible(Submission submission, StoredVersion stored) {
+    return (submission.id() == 0 || submission.id() == stored.id())
+        && (submission.version() == 0 || submission.version() == stored.version())
+        && Contracts.match(submission, stored);
   }
 
   /** Whether this schema may share an id with a stored version of any subject. */
@@ -307,17 +324,13 @@ final class Candidate {
   }
 
   private boolean isStoredOtherwise(StoredVersion stored) {
-    boolean mayBeInPlace =
-        sent.type() == SchemaType.AVRO
-            && sent.references().isEmpty()
-            && !stored.content().text().references().isEmpty();
+    boolean mayBeInPlace = sent.references().isEmpty() && stored.hasAvroReferences();
     return (mayBeInPlace || mayHaveSameNormalForm(stored))
         && matches(stored, parsed::mayBeStoredAs);
   }
 
   /**
-   * A cheap filter that avoids parsing most versions. Canonical texts that differ only in order
-   * have the same length.
+   * Canonical texts that differ only in order have the same length.
    */
   private boolean mayHaveSameNormalForm(StoredVersion stored) {
     return stored.isCanonical()
@@ -326,11 +339,14 @@ final class Candidate {
   }
 
   private boolean matches(StoredVersion stored, Predicate<ParsedSchema> test) {
+    return stored.content().text().type() == sent.type() && parsed(stored).filter(test).isPresent();
+  }
+
+  private Optional<ParsedSchema> parsed(StoredVersion stored) {
     try {
-      return stored.content().text().type() == sent.type()
-          && test.test(schemas.parse(state, stored.parsable()));
+      return Optional.of(schemas.parse(state, stored.parsable()));
     } catch (InvalidSchemaException _) {
-      return false;
+      return Optional.empty();
     }
   }
 
@@ -340,8 +356,7 @@ final class Candidate {
   List<String> violations() {
     String group = config.path("compatibilityGroup").asText("");
     return violations(
-        state.versions(subject).reversed().stream()
-            .filter(StoredVersion::isLive)
+        state.newestFirst(subject, false)
             .filter(
                 it ->
                     group.isEmpty() || it.content().property(group).equals(content.property(group)))

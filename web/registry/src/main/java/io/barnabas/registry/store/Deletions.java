@@ -78,8 +78,8 @@ public final class Deletions {
   public List<Integer> softDeleteSubject(String subject) {
     return log.write(
         state -> {
-          List<StoredVersion> all = versionsToDelete(state, subject);
-          List<StoredVersion> live = all.stream().filter(StoredVersion::isLive).toList();
+          int newest = requireDeletable(state, subject).version();
+          List<StoredVersion> live = state.newestFirst(subject, false).toList().reversed();
           if (live.isEmpty()) {
             throw RegistryError.SUBJECT_SOFT_DELETED.because(
                 "Subject '%s' was soft deleted. Use permanent=true to delete it permanently"
@@ -87,7 +87,7 @@ public final class Deletions {
           }
           requireUnreferenced(state, live, it -> it.isLive() && !it.subject().equals(subject));
           List<SchemaRecord> records = settingTombstones(state, subject);
-          records.addFirst(new SubjectDeletion(subject, all.getLast().version()));
+          records.addFirst(new SubjectDeletion(subject, newest));
           return new Change<>(records, numbers(live));
         });
   }
@@ -98,7 +98,7 @@ public final class Deletions {
     Step step;
     do {
       try {
-        step = log.write(state -> nextStep(state, subject));
+        step = log.write(state -> nextStep(state, subject, deleted.isEmpty()));
       } catch (RegistryException e) {
         throw deleted.isEmpty()
             ? e
@@ -106,31 +106,31 @@ public final class Deletions {
                 "%d versions were deleted, but not all: %s"
                     .formatted(deleted.size(), e.getMessage()));
       }
-      deleted.addAll(0, step.versions());
+      deleted.addAll(step.versions().reversed());
     } while (!step.isLast());
-    return deleted;
+    return deleted.reversed();
   }
 
-  private static Change<Step> nextStep(RegistryState state, String subject) {
-    List<StoredVersion> all = versionsToDelete(state, subject);
-    if (all.stream().anyMatch(StoredVersion::isLive)) {
+  private static Change<Step> nextStep(RegistryState state, String subject, boolean isFirst) {
+    requireDeletable(state, subject);
+    if (state.isLive(subject)) {
       throw RegistryError.SUBJECT_NOT_SOFT_DELETED.because(
           "Subject '" + subject + "' must be soft-deleted before it is deleted permanently");
     }
-    requireUnreferenced(state, all, it -> !it.subject().equals(subject));
     List<StoredVersion> some =
-        all.subList(Math.max(0, all.size() - VERSIONS_PER_BATCH), all.size());
+        state.newestFirst(subject, true).limit(VERSIONS_PER_BATCH).toList().reversed();
+    // The first step checks all versions, so that a refusal deletes none.
+    requireUnreferenced(
+        state, isFirst ? state.versions(subject) : some, it -> !it.subject().equals(subject));
     return new Change<>(
-        tombstones(state, some), new Step(numbers(some), some.size() == all.size()));
+        tombstones(state, some), new Step(numbers(some), some.size() == state.versionCount(subject)));
   }
 
-  private static List<StoredVersion> versionsToDelete(RegistryState state, String subject) {
-    List<StoredVersion> all = state.versions(subject);
-    if (all.isEmpty()) {
-      throw RegistryState.noSubject(subject);
-    }
+  /** Returns the subject's newest version, soft-deleted or not. */
+  private static StoredVersion requireDeletable(RegistryState state, String subject) {
+    StoredVersion newest = state.require(subject, -1, true);
     Settings.requireWritable(state, subject);
-    return all;
+    return newest;
   }
 
   /**
@@ -143,7 +143,7 @@ public final class Deletions {
     String context = versions.getFirst().context();
     records.add(new HighestId(context, state.highestId(context)));
     versions.forEach(it -> records.add(new VersionTombstone(subject, it.version())));
-    if (versions.size() < state.versions(subject).size()) {
+    if (versions.size() < state.versionCount(subject)) {
       records.add(new HighestVersion(subject, state.highestVersion(subject)));
     } else {
       records.add(new HighestVersion(subject, 0));

@@ -51,7 +51,7 @@ public record MigrationCheck(
     new MigrationDifferences(state, new ParsedSchemas(NODE)).addTo(found);
     return new MigrationCheck(
         state.subjects("").count(),
-        state.subjects("").mapToLong(it -> state.versions(it).size()).sum(),
+        state.subjects("").mapToLong(state::versionCount).sum(),
         StoreConfig.heapToWrite(reader.heapBytes()),
         found);
   }

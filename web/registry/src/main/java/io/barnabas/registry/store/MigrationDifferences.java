@@ -106,7 +106,7 @@ record MigrationDifferences(RegistryState state, ParsedSchemas schemas) {
   private void checkVersion(StoredVersion version, List<String> found) {
     String name = "version %d (id %d)".formatted(version.version(), version.id());
     SchemaContent content = version.content();
-    StoredVersion served = state.withId(version.context(), version.id()).getLast();
+    StoredVersion served = state.lastWithId(version.context(), version.id()).orElseThrow();
     if (!served.content().text().equals(content.text())) {
       found.add(
           "%s shares its id with a different schema in '%s', which a lookup by id returns instead"

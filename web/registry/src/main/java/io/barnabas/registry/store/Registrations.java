@@ -200,14 +200,14 @@ public final class Registrations {
           "Version %d of '%s' exists, and can't be overwritten; delete it permanently first"
               .formatted(version, subject));
     }
-    List<StoredVersion> holders = state.withId(candidate.context(), submission.id());
-    if (!holders.isEmpty() && !candidate.isSameAs(holders.getLast())) {
+    Optional<StoredVersion> holder = state.lastWithId(candidate.context(), submission.id());
+    if (holder.isPresent() && !candidate.isSameAs(holder.get())) {
       throw RegistryError.NOT_PERMITTED.because(
           "Id " + submission.id() + " belongs to another schema, and can't be overwritten");
     }
-    return holders.isEmpty()
-        ? candidate.stored(version, submission.id())
-        : holders.getLast().sharedWith(subject, version);
+    return holder
+        .map(it -> it.sharedWith(subject, version))
+        .orElseGet(() -> candidate.stored(version, submission.id()));
   }
 
   private static void requireSupported(JsonNode config) {

@@ -12,8 +12,6 @@ import io.barnabas.registry.store.SchemaRecord.SkippedGaps;
 import io.barnabas.registry.store.SchemaRecord.SubjectDeletion;
 import io.barnabas.registry.store.SchemaRecord.VersionTombstone;
 import io.barnabas.schema.QualifiedSubject;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,16 +58,13 @@ public final class RegistryState {
 
   private record VersionKey(String subject, int version) {}
 
-  private final NavigableMap<String, NavigableMap<Integer, StoredVersion>> subjects =
+  private final NavigableMap<String, SubjectVersions> subjects =
       new TreeMap<>();
-  private final Map<String, ContextIds> ids = new HashMap<>();
+  private final Map<String, ContextIds> ids = new TreeMap<>();
   private final NavigableSet<String> contexts = new TreeSet<>(List.of(DEFAULT_CONTEXT));
-  private final VersionIndex<UUID> byGuid = new VersionIndex<>();
   private final VersionIndex<VersionKey> referrers = new VersionIndex<>();
   private final Map<SettingKey, String> settings = new HashMap<>();
   private final Map<String, Integer> highestVersions = new HashMap<>();
-
-  private final Map<VersionKey, Long> timestampsMs = new HashMap<>();
   private long heapBytes;
   private volatile Object generation = new Object();
 
@@ -94,19 +90,13 @@ public final class RegistryState {
   synchronized void apply(List<Dated> batch) {
     for (Dated dated : batch) {
       switch (dated.record()) {
-        case StoredVersion it -> {
-          add(it);
-          timestampsMs.put(new VersionKey(it.subject(), it.version()), dated.timestampMs());
-        }
+        case StoredVersion it -> add(it, dated.timestampMs());
         case VersionTombstone it -> {
           generation = new Object();
           remove(it.subject(), it.version());
-          timestampsMs.remove(new VersionKey(it.subject(), it.version()));
         }
         case SubjectDeletion it ->
-            List.copyOf(of(it.subject()).headMap(it.version(), true).values()).stream()
-                .filter(StoredVersion::isLive)
-                .forEach(live -> add(live.deleted()));
+            downFrom(it.subject(), it.version(), false).toList().reversed().forEach(live -> add(live.deleted(), timestampMs(live)));
         case Setting it -> set(new SettingKey(it.kind(), it.subject()), it.json());
         case HighestVersion it -> mark(it);
         case HighestId it -> idsOf(it.context()).mark(it.id());
@@ -127,7 +117,7 @@ public final class RegistryState {
 
   /** The timestamp of a version's record; -1 if it has none or the version is gone. */
   public synchronized long timestampMs(StoredVersion of) {
-    return timestampsMs.getOrDefault(new VersionKey(of.subject(), of.version()), -1L);
+    return of(of.subject()).timestampMs(of.version());
   }
 
   synchronized void noteId(String context, int id) {
@@ -155,27 +145,24 @@ public final class RegistryState {
     }
   }
 
-  private void add(StoredVersion added) {
+  private void add(StoredVersion added, long timestampMs) {
     remove(added.subject(), added.version());
-    subjects.computeIfAbsent(added.subject(), _ -> new TreeMap<>()).put(added.version(), added);
+    subjects.computeIfAbsent(added.subject(), _ -> new SubjectVersions()).add(added, timestampMs);
     idsOf(added.context()).add(added);
     contexts.add(added.context());
-    added.guids().forEach(guid -> byGuid.add(guid, added));
     referenced(added).forEach(key -> referrers.add(key, added));
     heapBytes += added.heapBytes();
   }
 
   private void remove(String subject, int version) {
-    Map<Integer, StoredVersion> versions = subjects.get(subject);
-    StoredVersion removed = versions == null ? null : versions.remove(version);
-    if (versions == null || removed == null) {
+    StoredVersion removed = of(subject).remove(version).orElse(null);
+    if (removed == null) {
       return;
     }
-    if (versions.isEmpty()) {
+    if (versionCount(subject) == 0) {
       subjects.remove(subject);
     }
     idsOf(removed.context()).remove(removed);
-    removed.guids().forEach(guid -> byGuid.remove(guid, removed));
     referenced(removed).forEach(key -> referrers.remove(key, removed));
     heapBytes -= removed.heapBytes();
   }
@@ -184,7 +171,7 @@ public final class RegistryState {
     var references = by.qualifiedText().references();
     return references.isEmpty()
         ? List.of()
-        : references.stream().map(it -> new VersionKey(it.subject(), it.version())).toList();
+        : references.stream().map(it -> new VersionKey(it.subject(), it.version())).distinct().toList();
   }
 
   private void set(SettingKey key, @Nullable String json) {
@@ -226,8 +213,8 @@ public final class RegistryState {
     };
   }
 
-  private NavigableMap<Integer, StoredVersion> of(String subject) {
-    return subjects.getOrDefault(subject, Collections.emptyNavigableMap());
+  private SubjectVersions of(String subject) {
+    return Objects.requireNonNullElseGet(subjects.get(subject), SubjectVersions::new);
   }
 
   /** The subjects with the given prefix, sorted. The stream is lazy, so listing copies nothing. */
@@ -276,17 +263,50 @@ public final class RegistryState {
 
   /** The subject's versions in ascending order. */
   public synchronized List<StoredVersion> versions(String subject) {
-    return List.copyOf(of(subject).values());
+    return of(subject).all();
+  }
+
+  synchronized int versionCount(String subject) {
+    return of(subject).size();
+  }
+
+  /** The stream is lazy, so a search costs only the versions that it passes. */
+  public Stream<StoredVersion> newestFirst(String subject, boolean withDeleted) {
+    return downFrom(subject, Integer.MAX_VALUE, withDeleted);
+  }
+
+  private Stream<StoredVersion> downFrom(String subject, int version, boolean withDeleted) {
+    return Stream.iterate(
+            floor(subject, version, withDeleted),
+            Optional::isPresent,
+            last ->
+                last.map(StoredVersion::version)
+                    .filter(it -> it > Integer.MIN_VALUE)
+                    .flatMap(it -> floor(subject, it - 1, withDeleted)))
+        .map(Optional::orElseThrow);
+  }
+
+  private synchronized Optional<StoredVersion> floor(String subject, int version, boolean withDeleted) {
+    return of(subject).floor(version, withDeleted);
   }
 
   public synchronized Optional<StoredVersion> version(String subject, int version) {
-    return Optional.ofNullable(of(subject).get(version));
+    return of(subject).get(version);
   }
 
-  public synchronized Optional<StoredVersion> latest(String subject, boolean withDeleted) {
-    return of(subject).reversed().values().stream()
-        .filter(it -> withDeleted || it.isLive())
-        .findFirst();
+  public Optional<StoredVersion> latest(String subject, boolean withDeleted) {
+    return floor(subject, Integer.MAX_VALUE, withDeleted);
+  }
+
+  /** Searches a subject's index. The search must not block or parse. */
+  synchronized List<StoredVersion> search(
+      String subject, Function<SubjectVersions, List<StoredVersion>> search) {
+    return search.apply(of(subject));
+  }
+
+  /** Fills a cache: no result depends on whether or when this is called. */
+  synchronized void noteMatchHashes(StoredVersion version, int[] hashes) {
+    of(version.subject()).noteMatchHashes(version, hashes);
   }
 
   /**
@@ -321,6 +341,11 @@ public final class RegistryState {
     return known == null ? List.of() : known.withId(id);
   }
 
+  /** The version that is served for an id. */
+  synchronized Optional<StoredVersion> lastWithId(String context, int id) {
+    return Optional.ofNullable(ids.get(context)).flatMap(it -> it.lastWithId(id));
+  }
+
   /**
    * The versions with this id, from the first context in which a subject of this name uses the id.
    * Falls back to the subject's own context.
@@ -335,9 +360,9 @@ public final class RegistryState {
     return withId(QualifiedSubject.contextOf(subject), id);
   }
 
-  /** The versions with this GUID in all contexts. */
+  /** The versions with this GUID in all contexts, ordered by context and id. */
   public synchronized List<StoredVersion> withGuid(UUID guid) {
-    return byGuid.get(guid);
+    return ids.values().stream().flatMap(it -> it.withGuid(guid)).toList();
   }
 
   /**
@@ -346,13 +371,17 @@ public final class RegistryState {
    */
   public List<StoredVersion> firstWithGuid(UUID guid) {
     List<StoredVersion> all = withGuid(guid);
-    String first =
-        all.stream().map(StoredVersion::context).min(Comparator.naturalOrder()).orElse("");
-    return all.stream().filter(it -> it.context().equals(first)).toList();
+    return all.stream().takeWhile(it -> it.context().equals(all.getFirst().context())).toList();
+  }
+
+  /** The version that is served for each of a context's ids with this GUID. */
+  synchronized List<StoredVersion> servedWithGuid(String context, UUID guid) {
+    ContextIds known = ids.get(context);
+    return known == null ? List.of() : known.idsOf(guid).flatMap(id -> known.lastWithId(id).stream()).toList();
   }
 
   public synchronized List<StoredVersion> referrers(StoredVersion referenced) {
-    return referrers.get(new VersionKey(referenced.subject(), referenced.version()));
+    return List.copyOf(referrers.get(new VersionKey(referenced.subject(), referenced.version())));
   }
 
   synchronized Optional<String> setting(Kind kind, @Nullable String subject) {
@@ -441,7 +470,7 @@ public final class RegistryState {
   synchronized int highestVersion(String subject) {
     return Math.max(
         highestVersions.getOrDefault(subject, 0),
-        of(subject).isEmpty() ? 0 : of(subject).lastKey());
+        latest(subject, true).map(StoredVersion::version).orElse(0));
   }
 
   /**

@@ -90,6 +90,16 @@ public record StoredVersion(
     return !isCanonical && normalHash() == 0;
   }
 
+  /** Whether the record alone does not tell which submitted schemas match this version. */
+  boolean needsMatchHashes() {
+    return isCanonical || isForeign() || hasAvroReferences();
+  }
+
+  /** Such a version also matches a schema that inlines the referenced types. */
+  boolean hasAvroReferences() {
+    return content.text().type() == SchemaType.AVRO && !content.text().references().isEmpty();
+  }
+
   public boolean isLive() {
     return !isDeleted;
   }

@@ -94,6 +94,37 @@ public final class SchemaJson {
     return size;
   }
 
+  /** A hash that ignores the order of keys, and any difference that a float does not show. */
+  public static int looseHash(String text) {
+    try {
+      return looseHash(readWithDoubles(text));
+    } catch (InvalidSchemaException _) {
+      return text.hashCode();
+    }
+  }
+
+  private static int looseHash(JsonNode node) {
+    int hash = 0;
+    if (node.isObject()) {
+      for (Map.Entry<String, JsonNode> member : node.properties()) {
+        hash += mix(mix(member.getKey().hashCode()) + looseHash(member.getValue()));
+      }
+    } else if (node.isArray()) {
+      for (JsonNode element : node) {
+        hash = mix(hash + 1) + looseHash(element);
+      }
+    } else {
+      // Adding zero turns -0 into 0.
+      hash = node.isNumber() ? Float.hashCode((float) node.doubleValue() + 0f) : node.hashCode();
+    }
+    return hash;
+  }
+
+  /** Without it, a sum would not tell which key has which value. */
+  private static int mix(int hash) {
+    return Long.hashCode(hash * 0x9E3779B97F4A7C15L);
+  }
+
   /** A copy in which the keys of every object are sorted. */
   public static JsonNode sorted(JsonNode node) {
     if (node.isArray()) {

@@ -65,12 +65,15 @@ public final class ProtoFile {
    * indexes.
    */
   public boolean isNormalizedAlike(ProtoFile other) {
+    return flattened().filter(it -> other.flattened().equals(Optional.of(it))).isPresent();
+  }
+
+  /** The text that Confluent normalizes this file to; empty if it exceeds the limits. */
+  public Optional<String> flattened() {
     try {
-      return ProtoPrinter.flattened(descriptor, entries)
-          .equals(ProtoPrinter.flattened(other.descriptor, other.entries));
+      return Optional.of(ProtoPrinter.flattened(descriptor, entries));
     } catch (IllegalArgumentException _) {
-      // The flattened form exceeds the limits.
-      return false;
+      return Optional.empty();
     }
   }
 
