@@ -330,7 +330,8 @@ final class Candidate {
   }
 
   /**
-   * Canonical texts that differ only in order have the same length.
+   * A cheap filter that avoids parsing most versions. Canonical texts that differ only in order
+   * have the same length.
    */
   private boolean mayHaveSameNormalForm(StoredVersion stored) {
     return stored.isCanonical()

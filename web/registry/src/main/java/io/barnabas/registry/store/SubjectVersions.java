@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Soft-deleted versions are kept apart, so that a search for live ones does not pass them.
  */
 final class SubjectVersions {
+  /** Most subjects have few versions, and an index would take a third of their heap. */
+  private static final int MAX_UNINDEXED = 8;
+
   /** The bucket of the versions whose {@link ParsedSchema#matchHashes} are needed but unknown. */
   private static final int UNHASHED = 0;
 
@@ -57,7 +60,7 @@ final class SubjectVersions {
 
   private final NavigableMap<Integer, Entry> live = new TreeMap<>();
   private final NavigableMap<Integer, Entry> deleted = new TreeMap<>();
-  private final NavigableMap<Long, Entry> byHash = new TreeMap<>();
+  private @Nullable NavigableMap<Long, Entry> byHash;
 
   /** The hash of a version whose record has a {@link StoredVersion#normalHash}. */
   static int hashOf(int normalHash, SchemaText qualified) {
@@ -76,14 +79,37 @@ final class SubjectVersions {
   void add(StoredVersion version, long timestampMs) {
     Entry entry = new Entry(version, timestampMs);
     (version.isLive() ? live : deleted).put(version.version(), entry);
-    entry.keys().forEach(key -> byHash.put(key, entry));
+    if (byHash == null && size() > MAX_UNINDEXED) {
+      byHash = new TreeMap<>();
+      entries(true).forEach(this::index);
+    } else {
+      index(entry);
+    }
+  }
+
+  private void index(Entry entry) {
+    if (byHash != null) {
+      for (Long key : entry.keys()) {
+        byHash.put(key, entry);
+      }
+    }
+  }
+
+  private void unindex(Entry entry) {
+    if (byHash != null) {
+      entry.keys().forEach(byHash::remove);
+    }
+  }
+
+  private Stream<Entry> entries(boolean withDeleted) {
+    return Stream.concat(live.values().stream(), withDeleted ? deleted.values().stream() : Stream.empty());
   }
 
   Optional<StoredVersion> remove(int number) {
     Optional<Entry> found = entry(number);
     live.remove(number);
     deleted.remove(number);
-    found.ifPresent(entry -> entry.keys().forEach(byHash::remove));
+    found.ifPresent(this::unindex);
     return found.map(it -> it.version);
   }
 
@@ -105,10 +131,7 @@ final class SubjectVersions {
 
   /** In ascending order. */
   List<StoredVersion> all() {
-    return Stream.concat(live.values().stream(), deleted.values().stream())
-        .map(it -> it.version)
-        .sorted(Comparator.comparingInt(StoredVersion::version))
-        .toList();
+    return newestFirst(entries(true)).reversed();
   }
 
   /** The newest version whose number is not above the given one. */
@@ -121,19 +144,27 @@ final class SubjectVersions {
 
   /** The versions that may have one of the hashes, newest first. */
   List<StoredVersion> withHash(int[] hashes, boolean withDeleted) {
-    return in(IntStream.of(hashes).map(SubjectVersions::bucketOf), withDeleted);
+    return newestFirst(
+        byHash == null
+            ? entries(withDeleted)
+            : in(byHash, IntStream.of(hashes).map(SubjectVersions::bucketOf), withDeleted));
   }
 
+  /** The versions that {@link #withHash} may miss until their match hashes are noted. */
   List<StoredVersion> unhashed(boolean withDeleted) {
-    return in(IntStream.of(UNHASHED), withDeleted);
+    return byHash == null ? List.of() : newestFirst(in(byHash, IntStream.of(UNHASHED), withDeleted));
   }
 
-  private List<StoredVersion> in(IntStream buckets, boolean withDeleted) {
+  private static Stream<Entry> in(NavigableMap<Long, Entry> index, IntStream buckets, boolean withDeleted) {
+    int lastBit = withDeleted ? DELETED_BIT : 0;
     return buckets
-        .mapToObj(
-            it -> byHash.subMap(key(it, 0), true, key(withDeleted ? it | DELETED_BIT : it, -1), true))
+        .mapToObj(it -> index.subMap(key(it, 0), true, key(it | lastBit, -1), true))
         .flatMap(it -> it.values().stream())
-        .distinct()
+        .distinct();
+  }
+
+  private static List<StoredVersion> newestFirst(Stream<Entry> entries) {
+    return entries
         .map(it -> it.version)
         .sorted(Comparator.comparingInt(StoredVersion::version).reversed())
         .toList();
@@ -145,9 +176,9 @@ final class SubjectVersions {
         .filter(it -> it.version.equals(version))
         .ifPresent(
             entry -> {
-              entry.keys().forEach(byHash::remove);
+              unindex(entry);
               entry.matchHashes = hashes;
-              entry.keys().forEach(key -> byHash.put(key, entry));
+              index(entry);
             });
   }
 }
