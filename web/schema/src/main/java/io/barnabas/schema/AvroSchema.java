@@ -109,7 +109,9 @@ public final class AvroSchema implements ParsedSchema {
     if (canonical.references().isEmpty()) {
       return new int[] {own};
     }
-    return new int[] {own + normalized.references().hashCode(), inlined().map(SchemaJson::looseHash).orElse(own)};
+    return new int[] {
+      own + normalized.references().hashCode(), inlined().map(SchemaJson::looseHash).orElse(own)
+    };
   }
 
   /** The normalized text with the referenced types in place; empty if that exceeds the limits. */

@@ -68,7 +68,9 @@ public final class JsonSchema implements ParsedSchema {
 
   @Override
   public int[] matchHashes() {
-    return new int[] {SchemaJson.looseHash(normalized.schema()) + normalized.references().hashCode()};
+    return new int[] {
+      SchemaJson.looseHash(normalized.schema()) + normalized.references().hashCode()
+    };
   }
 
   @Override

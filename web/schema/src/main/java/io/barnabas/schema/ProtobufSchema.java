@@ -66,7 +66,10 @@ public final class ProtobufSchema implements ParsedSchema {
 
   @Override
   public int[] matchHashes() {
-    return new int[] {file.flattened().orElse(normalized.schema()).hashCode() + normalized.references().hashCode(), normalized.schema().hashCode() + normalized.references().hashCode()};
+    return new int[] {
+      file.flattened().orElse(normalized.schema()).hashCode() + normalized.references().hashCode(),
+      normalized.schema().hashCode() + normalized.references().hashCode()
+    };
   }
 
   /** The format {@code serialized} is the file's descriptor in Base64. */

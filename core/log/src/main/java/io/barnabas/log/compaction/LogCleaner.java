@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Compacts one log: of each key only the latest record stays. One pass reads the dirty part for the
  * latest offset of each key, then writes all segments up to there anew, a group of them at a time,
- * and swaps each group in. If the keys do not fit into memory, they go through a {@link KeySpill}. Nothing of it waits on the shard, and appends and reads go on meanwhile.
+ * and swaps each group in. If the keys do not fit into memory, they go through a {@link KeySpill}.
+ * Nothing of it waits on the shard, and appends and reads go on meanwhile.
  */
 public final class LogCleaner {
   private static final Logger LOG = LoggerFactory.getLogger(LogCleaner.class);
@@ -163,7 +164,9 @@ public final class LogCleaner {
       return mapDirtyKeys().thenCompose(map -> map.isFull() ? spill() : rewriteBy(map));
     }
 
-    /** The map may be many megabytes, which take their time to fill, so it is made off the shard. */
+    /**
+     * The map may be many megabytes, which take their time to fill, so it is made off the shard.
+     */
     private CompletionStage<OffsetMap> mapDirtyKeys() {
       double load = Math.min(PREFERRED_LOAD, limits.loadFactor());
       double most = (plan.toOffset() - plan.fromOffset()) / load + 2;
@@ -188,7 +191,8 @@ public final class LogCleaner {
       KeySpill spill = new KeySpill(plan, limits, keys, into -> mapping(plan.segments(), 0, into));
       return slices
           .run(spill)
-          .thenCompose(_ -> spill.isFull() ? inPart(spill) : rewriteBy(spill.survivors(), spill.endOffset()))
+          .thenCompose(
+              _ -> spill.isFull() ? inPart(spill) : rewriteBy(spill.survivors(), spill.endOffset()))
           .thenCompose(end -> slices.once(spill::discard).thenApply(_ -> end))
           .exceptionallyCompose(recovery(error -> discard(spill::discard, slices, error)));
     }

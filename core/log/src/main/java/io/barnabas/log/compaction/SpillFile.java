@@ -78,7 +78,7 @@ final class SpillFile {
 
   private int checksum(ByteBuffer block) {
     CRC32C crc = new CRC32C();
-    crc.update(block.array(), LENGTH_POSITION, blockBytes - LENGTH_POSITION);
+    crc.update(block.slice(LENGTH_POSITION, blockBytes - LENGTH_POSITION));
     return (int) crc.getValue();
   }
 

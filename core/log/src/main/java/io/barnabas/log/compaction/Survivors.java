@@ -31,7 +31,9 @@ interface Survivors {
     /** Whether a later record has the same key. */
     boolean isReplaced(RecordBatch batch, RecordScanner record);
 
-    /** Without a key, a record is from a time before the topic was compacted: Kafka drops it too. */
+    /**
+     * Without a key, a record is from a time before the topic was compacted: Kafka drops it too.
+     */
     @Override
     default boolean keeps(RecordBatch batch, RecordScanner record) {
       return record.keyBytes() >= 0 && !isReplaced(batch, record);

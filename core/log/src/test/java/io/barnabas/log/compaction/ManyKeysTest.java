@@ -6,12 +6,15 @@ import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.AppendOrigin;
+import io.barnabas.log.BadBatches;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogFixture;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.partition.PartitionLog;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.record.legacy.DownConversion;
 import io.barnabas.simulated.CrashedException;
 import io.barnabas.simulated.FaultPlan;
 import io.barnabas.simulated.FaultPlan.Fault;
@@ -193,6 +196,36 @@ class ManyKeysTest {
     assertThat(cleanAll(2_000)).isGreaterThan(1);
 
     assertClean();
+  }
+
+  @Test
+  void aLogWithLegacyMessagesGetsSeveralCleaningsInsteadOfSpilledKeys() {
+    ByteBuffer batch =
+        new KeyedRecord(0, "%08d".formatted(7), "old", 1).addTo(new RecordBatchBuilder()).build();
+    ByteBuffer message = new DownConversion((byte) 1, 1_000, 1_000).convert(batch, 0).messages();
+    fixture.await(log.append(message, 0, AppendOrigin.REPLICATION));
+    put(0, 3_000, 1, 8);
+    roll();
+
+    assertThat(cleanAll(1_000)).isGreaterThan(1);
+
+    assertClean();
+  }
+
+  @Test
+  void aBadBatchAmongSpilledKeysStaysAndReplacesNothing() {
+    put(0, 3_000, 1, 8);
+    ByteBuffer bad = BadBatches.withOffsets("%08d".formatted(7), 0, 500).putLong(0, 3_000);
+    fixture.await(log.append(bad.duplicate(), 0, AppendOrigin.REPLICATION));
+    put(0, 3_000, 2, 8);
+    roll();
+
+    assertThat(cleanAll(1_000)).isOne();
+
+    assertThat(KeyedRecord.of(fixture.read(log, 0, 1 << 20).getFirst()))
+        .hasSize(750)
+        .anyMatch(it -> it.offset() == 7);
+    assertThat(fixture.read(log, 3_000, 1 << 20).getFirst().bytes()).isEqualTo(bad);
   }
 
   @ParameterizedTest

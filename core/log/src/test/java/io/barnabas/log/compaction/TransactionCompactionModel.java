@@ -26,6 +26,8 @@ final class TransactionCompactionModel {
   private static final long DELETE_RETENTION_MS = 50;
   private static final int KEYS = 10;
   private static final int PRODUCERS = 3;
+  private static final CleanerLimits SMALL_MAP =
+      new CleanerLimits(5L * OffsetMap.ENTRY_BYTES, 0.9, 300, Double.MAX_VALUE, 1);
 
   private final Random chance;
   private final LogFixture fixture;
@@ -93,9 +95,11 @@ final class TransactionCompactionModel {
   private void clean() {
     fixture.await(log.flush());
     Lane lane = fixture.shard().disk().lane(77);
+    // Half of the cleanings have to spill their keys.
+    CleanerLimits limits = number % 2 == 0 ? CleanerLimits.DEFAULT : SMALL_MAP;
     fixture.await(
         log.planCleaning(lane)
-            .thenCompose(plan -> log.clean(plan.orElseThrow(), lane, () -> CleanerLimits.DEFAULT))
+            .thenCompose(plan -> log.clean(plan.orElseThrow(), lane, () -> limits))
             .exceptionally(_ -> false));
   }
 

@@ -107,7 +107,8 @@ record SubjectReads(Registry registry) {
     RegistryState state = target.state();
     state.require(target.subject(), -1, withDeleted);
     StoredVersion found =
-        state.newestFirst(target.subject(), withDeleted)
+        state
+            .newestFirst(target.subject(), withDeleted)
             .filter(it -> hasProperties(it, keys, values))
             .findFirst()
             .orElseThrow(() -> RegistryError.SCHEMA_NOT_FOUND.because("Schema not found"));

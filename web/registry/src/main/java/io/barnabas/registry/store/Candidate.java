@@ -244,8 +244,14 @@ final class Candidate {
   }
 
   private static Optional<StoredVersion> withText(
-      RegistryState state, String subject, Submission submission, SchemaText text, boolean withDeleted) {
-    return state.search(subject, it -> it.withHash(new int[] {text.hashCode()}, withDeleted)).stream()
+      RegistryState state,
+      String subject,
+      Submission submission,
+      SchemaText text,
+      boolean withDeleted) {
+    return state
+        .search(subject, it -> it.withHash(new int[] {text.hashCode()}, withDeleted))
+        .stream()
         .filter(it -> it.content().text().equals(text) && isPossible(submission, it))
         .findFirst();
   }
@@ -253,7 +259,9 @@ final class Candidate {
   /** Finds the subject's version that matches this schema most closely; on a tie, the newest. */
   Optional<StoredVersion> registered(boolean withDeleted) {
     return withText(state, subject, submission, isNormalized ? comparable : sent, withDeleted)
-        .or(() -> withText(state, subject, submission, isNormalized ? sent : comparable, withDeleted))
+        .or(
+            () ->
+                withText(state, subject, submission, isNormalized ? sent : comparable, withDeleted))
         .or(() -> closestOf(similar(withDeleted)));
   }
 
@@ -274,7 +282,11 @@ final class Candidate {
       // An unparsable version is tried again, because its references may be imported later.
       parsed(stored).ifPresent(it -> state.noteMatchHashes(stored, it.matchHashes()));
     }
-    int[] hashes = IntStream.concat(IntStream.of(SubjectVersions.hashOf(normalHash, parsed.canonical())), IntStream.of(parsed.matchHashes())).toArray();
+    int[] hashes =
+        IntStream.concat(
+                IntStream.of(SubjectVersions.hashOf(normalHash, parsed.canonical())),
+                IntStream.of(parsed.matchHashes()))
+            .toArray();
     return state.search(subject, it -> it.withHash(hashes, withDeleted)).stream()
         .filter(it -> isPossible(submission, it))
         .toList();
@@ -357,7 +369,8 @@ final class Candidate {
   List<String> violations() {
     String group = config.path("compatibilityGroup").asText("");
     return violations(
-        state.newestFirst(subject, false)
+        state
+            .newestFirst(subject, false)
             .filter(
                 it ->
                     group.isEmpty() || it.content().property(group).equals(content.property(group)))

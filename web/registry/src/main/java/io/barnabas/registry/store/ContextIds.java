@@ -68,7 +68,8 @@ final class ContextIds {
   }
 
   private Stream<StoredVersion> withGuid(UUID guid, int id) {
-    return versions.get(id).stream().filter(it -> it.guid().equals(guid) || it.guids().contains(guid));
+    return versions.get(id).stream()
+        .filter(it -> it.guid().equals(guid) || it.guids().contains(guid));
   }
 
   void noteSkipped(int gaps) {

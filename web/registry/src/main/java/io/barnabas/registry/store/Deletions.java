@@ -123,7 +123,8 @@ public final class Deletions {
     requireUnreferenced(
         state, isFirst ? state.versions(subject) : some, it -> !it.subject().equals(subject));
     return new Change<>(
-        tombstones(state, some), new Step(numbers(some), some.size() == state.versionCount(subject)));
+        tombstones(state, some),
+        new Step(numbers(some), some.size() == state.versionCount(subject)));
   }
 
   /** Returns the subject's newest version, soft-deleted or not. */

@@ -58,8 +58,7 @@ public final class RegistryState {
 
   private record VersionKey(String subject, int version) {}
 
-  private final NavigableMap<String, SubjectVersions> subjects =
-      new TreeMap<>();
+  private final NavigableMap<String, SubjectVersions> subjects = new TreeMap<>();
   private final Map<String, ContextIds> ids = new TreeMap<>();
   private final NavigableSet<String> contexts = new TreeSet<>(List.of(DEFAULT_CONTEXT));
   private final VersionIndex<VersionKey> referrers = new VersionIndex<>();
@@ -96,7 +95,10 @@ public final class RegistryState {
           remove(it.subject(), it.version());
         }
         case SubjectDeletion it ->
-            downFrom(it.subject(), it.version(), false).toList().reversed().forEach(live -> add(live.deleted(), timestampMs(live)));
+            downFrom(it.subject(), it.version(), false)
+                .toList()
+                .reversed()
+                .forEach(live -> add(live.deleted(), timestampMs(live)));
         case Setting it -> set(new SettingKey(it.kind(), it.subject()), it.json());
         case HighestVersion it -> mark(it);
         case HighestId it -> idsOf(it.context()).mark(it.id());
@@ -171,7 +173,10 @@ public final class RegistryState {
     var references = by.qualifiedText().references();
     return references.isEmpty()
         ? List.of()
-        : references.stream().map(it -> new VersionKey(it.subject(), it.version())).distinct().toList();
+        : references.stream()
+            .map(it -> new VersionKey(it.subject(), it.version()))
+            .distinct()
+            .toList();
   }
 
   private void set(SettingKey key, @Nullable String json) {
@@ -286,7 +291,8 @@ public final class RegistryState {
         .map(Optional::orElseThrow);
   }
 
-  private synchronized Optional<StoredVersion> floor(String subject, int version, boolean withDeleted) {
+  private synchronized Optional<StoredVersion> floor(
+      String subject, int version, boolean withDeleted) {
     return of(subject).floor(version, withDeleted);
   }
 
@@ -377,7 +383,9 @@ public final class RegistryState {
   /** The version that is served for each of a context's ids with this GUID. */
   synchronized List<StoredVersion> servedWithGuid(String context, UUID guid) {
     ContextIds known = ids.get(context);
-    return known == null ? List.of() : known.idsOf(guid).flatMap(id -> known.lastWithId(id).stream()).toList();
+    return known == null
+        ? List.of()
+        : known.idsOf(guid).flatMap(id -> known.lastWithId(id).stream()).toList();
   }
 
   public synchronized List<StoredVersion> referrers(StoredVersion referenced) {

@@ -48,7 +48,9 @@ final class SubjectVersions {
       int normalHash = version.normalHash();
       return Stream.of(
               IntStream.of(bucketOf(version.content().text().hashCode())),
-              normalHash == 0 ? IntStream.empty() : IntStream.of(bucketOf(hashOf(normalHash, version.qualifiedText()))),
+              normalHash == 0
+                  ? IntStream.empty()
+                  : IntStream.of(bucketOf(hashOf(normalHash, version.qualifiedText()))),
               matchHashes == null
                   ? IntStream.of(UNHASHED)
                   : IntStream.of(matchHashes).map(SubjectVersions::bucketOf))
@@ -102,7 +104,8 @@ final class SubjectVersions {
   }
 
   private Stream<Entry> entries(boolean withDeleted) {
-    return Stream.concat(live.values().stream(), withDeleted ? deleted.values().stream() : Stream.empty());
+    return Stream.concat(
+        live.values().stream(), withDeleted ? deleted.values().stream() : Stream.empty());
   }
 
   Optional<StoredVersion> remove(int number) {
@@ -152,10 +155,13 @@ final class SubjectVersions {
 
   /** The versions that {@link #withHash} may miss until their match hashes are noted. */
   List<StoredVersion> unhashed(boolean withDeleted) {
-    return byHash == null ? List.of() : newestFirst(in(byHash, IntStream.of(UNHASHED), withDeleted));
+    return byHash == null
+        ? List.of()
+        : newestFirst(in(byHash, IntStream.of(UNHASHED), withDeleted));
   }
 
-  private static Stream<Entry> in(NavigableMap<Long, Entry> index, IntStream buckets, boolean withDeleted) {
+  private static Stream<Entry> in(
+      NavigableMap<Long, Entry> index, IntStream buckets, boolean withDeleted) {
     int lastBit = withDeleted ? DELETED_BIT : 0;
     return buckets
         .mapToObj(it -> index.subMap(key(it, 0), true, key(it | lastBit, -1), true))

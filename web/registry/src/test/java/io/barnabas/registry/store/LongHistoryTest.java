@@ -47,14 +47,17 @@ class LongHistoryTest {
 
     /** All texts of a format have the same length, and are compatible with each other. */
     SchemaText text(int number) {
-      String field = "{'type':'record','name':'R','fields':[{'name':'f%d','type':%s,'default':%s}]}";
+      String field =
+          "{'type':'record','name':'R','fields':[{'name':'f%d','type':%s,'default':%s}]}";
       int n = 100_000 + number;
       return switch (this) {
         case CANONICAL_AVRO -> avro(field.formatted(n, "'int'", 0));
         case SPACED_AVRO -> avro(" " + field.formatted(n, "'int'", 0));
         case AVRO_DEFAULTS -> avro(field.formatted(0, "'int'", n));
         case AVRO_WITH_REFERENCE ->
-            avro(" " + field.formatted(0, "['null','Base']", null), new SchemaReference("Base", "base", number));
+            avro(
+                " " + field.formatted(0, "['null','Base']", null),
+                new SchemaReference("Base", "base", number));
         case JSON -> new SchemaText(SchemaType.JSON, "{\"title\":\"" + n + "\"}", List.of());
         case PROTOBUF ->
             new SchemaText(
@@ -73,7 +76,11 @@ class LongHistoryTest {
   static void start(@TempDir Path folder) {
     node = new RegistryNode(folder, Map.of());
     log = new SchemaLog(node.cluster(), DEFAULTS, DEFAULTS.ownMemory(), _ -> 0, () -> 0, () -> 0);
-    fill(LONG + SHORT, "base", it -> avro("{'type':'record','name':'Base','doc':'" + it + "','fields':[]}"), false);
+    fill(
+        LONG + SHORT,
+        "base",
+        it -> avro("{'type':'record','name':'Base','doc':'" + it + "','fields':[]}"),
+        false);
   }
 
   @AfterAll
@@ -82,7 +89,8 @@ class LongHistoryTest {
   }
 
   /** Writes versions 1 to {@code count} as registrations or imports would, in few batches. */
-  private static void fill(int count, String subject, IntFunction<SchemaText> texts, boolean imports) {
+  private static void fill(
+      int count, String subject, IntFunction<SchemaText> texts, boolean imports) {
     for (int from = 0; from < count; from += 500) {
       int[] numbers = IntStream.rangeClosed(from + 1, Math.min(count, from + 500)).toArray();
       log.write(
@@ -92,7 +100,9 @@ class LongHistoryTest {
                       .<SchemaRecord>mapToObj(
                           it -> {
                             int id = state.highestId() + it;
-                            var sent = new Submission(texts.apply(it), null, null, imports ? id : 0, 0, false, false);
+                            var sent =
+                                new Submission(
+                                    texts.apply(it), null, null, imports ? id : 0, 0, false, false);
                             return new Candidate(SCHEMAS, state, subject, sent).stored(it, id);
                           })
                       .toList(),
@@ -140,7 +150,8 @@ class LongHistoryTest {
     fill(versions, subject, format::text, wasImported);
     log.write(_ -> new Change<>(List.of(new Setting(Kind.CONFIG, subject, config)), true));
     SchemaText old = format.text(2);
-    Submission respelt = Submission.of(new SchemaText(old.type(), old.schema() + "  ", old.references()));
+    Submission respelt =
+        Submission.of(new SchemaText(old.type(), old.schema() + "  ", old.references()));
     long bytes =
         bytesOfARound(
             round ->
@@ -162,9 +173,12 @@ class LongHistoryTest {
 
   /** Registers a schema, and writes further versions with its id. */
   private StoredVersion share(int count, SchemaText text, IntFunction<String> subjects) {
-    StoredVersion first = registrations.register(_ -> subjects.apply(1), Submission.of(text)).version();
+    StoredVersion first =
+        registrations.register(_ -> subjects.apply(1), Submission.of(text)).version();
     List<SchemaRecord> others =
-        IntStream.rangeClosed(2, count).<SchemaRecord>mapToObj(it -> first.sharedWith(subjects.apply(it), it)).toList();
+        IntStream.rangeClosed(2, count)
+            .<SchemaRecord>mapToObj(it -> first.sharedWith(subjects.apply(it), it))
+            .toList();
     log.write(_ -> new Change<>(others, true));
     return first;
   }
@@ -175,7 +189,10 @@ class LongHistoryTest {
   }
 
   private long bytesAmongSubjects(int count) {
-    SchemaText text = avro("['Base',{'type':'fixed','name':'F','size':" + count + "}]", new SchemaReference("Base", "base", 1));
+    SchemaText text =
+        avro(
+            "['Base',{'type':'fixed','name':'F','size':" + count + "}]",
+            new SchemaReference("Base", "base", 1));
     StoredVersion first = share(count, text, it -> "shared-" + count + "-" + it);
     deletions.softDeleteSubject(first.subject());
     deletions.hardDeleteSubject(first.subject());
@@ -183,7 +200,9 @@ class LongHistoryTest {
     return bytesOfARound(
         _ ->
             () -> {
-              assertThat(registrations.register(_ -> "one more", Submission.of(text)).version().id()).isEqualTo(first.id());
+              assertThat(
+                      registrations.register(_ -> "one more", Submission.of(text)).version().id())
+                  .isEqualTo(first.id());
               deletions.softDeleteSubject("one more");
               deletions.hardDeleteSubject("one more");
             });
@@ -202,7 +221,8 @@ class LongHistoryTest {
     return bytesOfARound(
         _ ->
             () -> {
-              assertThat(registrations.register(_ -> subject, Submission.of(text)).isNew()).isTrue();
+              assertThat(registrations.register(_ -> subject, Submission.of(text)).isNew())
+                  .isTrue();
               assertThat(deletions.softDeleteSubject(subject)).hasSize(1);
             });
   }
