@@ -70,11 +70,11 @@ final class SubjectVersions {
   }
 
   private static int bucketOf(int hash) {
-    return Integer.rotateLeft(hash, 2) & ~DELETED_BIT | HASHED_BIT;
+    return (Integer.rotateLeft(hash, 2) & ~DELETED_BIT) | HASHED_BIT;
   }
 
   private static long key(int bucket, int version) {
-    return (long) bucket << Integer.SIZE | Integer.toUnsignedLong(version);
+    return ((long) bucket << Integer.SIZE) | Integer.toUnsignedLong(version);
   }
 
   /** Adds a version whose number is not taken. */
