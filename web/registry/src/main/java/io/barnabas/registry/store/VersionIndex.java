@@ -1,33 +1,52 @@
 package io.barnabas.registry.store;
 
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedCollection;
+import java.util.stream.Stream;
 
 /** Indexes versions by a key. Each key's versions are in log order. */
 final class VersionIndex<K> {
-  private final Map<K, List<StoredVersion>> lists = new HashMap<>();
+  /** An immutable list takes less heap than a set, but each change copies it. */
+  private static final int MAX_LISTED = 8;
+
+  private final Map<K, SequencedCollection<StoredVersion>> byKey = new HashMap<>();
 
   void add(K key, StoredVersion version) {
-    lists.computeIfAbsent(key, _ -> new ArrayList<>(1)).add(version);
+    SequencedCollection<StoredVersion> versions = get(key);
+    if (versions instanceof List) {
+      List<StoredVersion> grown = Stream.concat(versions.stream(), Stream.of(version)).toList();
+      byKey.put(key, grown.size() > MAX_LISTED ? new LinkedHashSet<>(grown) : compact(grown));
+    } else {
+      versions.add(version);
+    }
   }
 
-  void remove(K key, StoredVersion version) {
-    lists.computeIfPresent(
-        key,
-        (_, list) -> {
-          list.removeIf(
-              it -> it.version() == version.version() && it.subject().equals(version.subject()));
-          return list.isEmpty() ? null : list;
-        });
+  /** Returns whether the key had the version. */
+  boolean remove(K key, StoredVersion version) {
+    SequencedCollection<StoredVersion> versions = get(key);
+    if (!versions.contains(version)) {
+      return false;
+    }
+    if (versions.size() == 1) {
+      byKey.remove(key);
+    } else if (versions instanceof List) {
+      byKey.put(key, compact(versions.stream().filter(it -> !it.equals(version)).toList()));
+    } else {
+      versions.remove(version);
+    }
+    return true;
   }
 
-  List<StoredVersion> get(K key) {
-    return List.copyOf(lists.getOrDefault(key, List.of()));
+  /** A list of one or two elements needs no array. */
+  private static List<StoredVersion> compact(List<StoredVersion> versions) {
+    return List.of(versions.toArray(StoredVersion[]::new));
   }
 
-  boolean contains(K key) {
-    return lists.containsKey(key);
+  /** Not a copy: valid until the index changes. */
+  SequencedCollection<StoredVersion> get(K key) {
+    return byKey.getOrDefault(key, List.of());
   }
 }
