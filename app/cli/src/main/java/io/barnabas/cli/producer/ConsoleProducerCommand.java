@@ -112,7 +112,7 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
     try (Cluster cluster = Cluster.of(properties, "console-producer");
         OutageNotice notice = new OutageNotice(cluster, console);
         Producer<byte[], byte[]> producer =
-            Producer.open(cluster, properties, Serializer.bytes(), Serializer.bytes())) {
+            Producer.openForBulk(cluster, properties, Serializer.bytes(), Serializer.bytes())) {
       sendLines(producer, new LineParser(topic, reading), notice);
       return lastFailure == null ? 0 : 1;
     }

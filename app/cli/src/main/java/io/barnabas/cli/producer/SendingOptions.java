@@ -46,7 +46,8 @@ final class SendingOptions {
   @Option(
       names = {"--batch-size", "--max-partition-memory-bytes"},
       paramLabel = "BYTES",
-      description = "How large a batch may grow before it is sent. Default: 16384.")
+      description =
+          "How large a batch may grow before it is sent. Default: 16384, and up to 262144 for a busy partition.")
   private @Nullable String batchSize;
 
   @Option(

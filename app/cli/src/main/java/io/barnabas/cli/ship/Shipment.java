@@ -43,7 +43,7 @@ final class Shipment implements AutoCloseable {
     this.source = source;
     this.id = "ship:" + topic + ":" + source;
     this.producer =
-        Producer.open(
+        Producer.openForBulk(
             cluster,
             settings.overriddenBy(Map.of("transactional.id", id)),
             Serializer.string(),

@@ -48,9 +48,9 @@ final class Accumulator {
     this.onReady = onReady;
   }
 
-  /** What a batch that begins with the record is counted with. */
-  int batchBytes(SerializedRecord record) {
-    return Math.max(config.batching().batchBytes(), record.maxBytes());
+  /** What a batch that begins with the record is counted with, at most. */
+  int maxBatchBytes(SerializedRecord record) {
+    return Math.max(config.batching().grownBatchBytes(), record.maxBytes());
   }
 
   /**
@@ -124,7 +124,7 @@ final class Accumulator {
     if (open != null && sent != null) {
       return new Addition(sent, open.expectedBytes() - before, open.isFull());
     }
-    int bytes = batchBytes(record);
+    int bytes = Math.max(record.maxBytes(), queue.nextBatchBytes(config.batching()));
     if (!memory.tryReserve(bytes)) {
       return new Addition(null, 0, false);
     }

@@ -66,7 +66,7 @@ public final class BatchProducer {
   /** Waits until there may be memory for the record; false if there is none until the deadline. */
   boolean awaitMemory(SerializedRecord record, long deadlineNs) throws InterruptedException {
     shard.execute(sender::hurry);
-    return memory.awaitFree(accumulator.batchBytes(record), deadlineNs);
+    return memory.awaitFree(accumulator.maxBatchBytes(record), deadlineNs);
   }
 
   /** Begins a transaction. On the shard, as all that has to do with transactions. */

@@ -4,6 +4,7 @@ import io.barnabas.client.TopicPartition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,10 +13,19 @@ import org.jspecify.annotations.Nullable;
  * monitor.
  */
 final class PartitionQueue {
+  private static final int GROWTH = 4;
+
+  /**
+   * A link that is slower for a small batch may not carry grown ones within the request timeout.
+   */
+  private static final long QUICK_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
   private final TopicPartition partition;
   private final ArrayDeque<Batch> batches = new ArrayDeque<>(2);
   private volatile int size;
   private int lastBytes;
+  private volatile boolean isQuick;
+  private volatile boolean wasTooLarge;
 
   PartitionQueue(TopicPartition partition) {
     this.partition = partition;
@@ -46,6 +56,27 @@ final class PartitionQueue {
     return open == null ? lastBytes : open.expectedBytes();
   }
 
+  /**
+   * The size limit of a new batch. It grows only behind a batch that has filled before it was sent,
+   * so that a thin partition reserves no more of {@code buffer.memory} than {@code batch.size}.
+   */
+  int nextBatchBytes(ProducerConfig.Batching batching) {
+    Batch full = open();
+    long wanted =
+        full != null && isQuick && !wasTooLarge ? (long) GROWTH * full.expectedBytes() : 0;
+    return Math.clamp(wanted, batching.batchBytes(), batching.grownBatchBytes());
+  }
+
+  /** The leader has acknowledged a batch so long after it was sent. Needs no monitor. */
+  void acknowledgedAfter(long tookNs) {
+    isQuick = tookNs < QUICK_NS;
+  }
+
+  /** The leader has refused a batch for its size. Needs no monitor. */
+  void refusedAsTooLarge() {
+    wasTooLarge = true;
+  }
+
   @Nullable Batch first() {
     return batches.peek();
   }
@@ -62,7 +93,7 @@ final class PartitionQueue {
     return last == null || last.isFull();
   }
 
-  /** How many batches there are; the one thing that may be asked without the monitor. */
+  /** How many batches there are. Needs no monitor. */
   int size() {
     return size;
   }

@@ -61,7 +61,7 @@ public final class Producer<K, V> implements AutoCloseable {
       ClientProperties settings,
       Serializer<? super K> keys,
       Serializer<? super V> values) {
-    return open(cluster, settings, keys, values, true);
+    return open(cluster, settings, ProducerConfig.from(settings), keys, values, true);
   }
 
   /**
@@ -75,17 +75,27 @@ public final class Producer<K, V> implements AutoCloseable {
       ClientProperties settings,
       Serializer<? super K> keys,
       Serializer<? super V> values) {
-    return open(cluster, settings, keys, values, false);
+    return open(cluster, settings, ProducerConfig.from(settings), keys, values, false);
+  }
+
+  /** Opens a producer with the batches of {@link ProducerConfig#forBulk}. */
+  @Internal
+  public static <K, V> Producer<K, V> openForBulk(
+      Cluster cluster,
+      ClientProperties settings,
+      Serializer<? super K> keys,
+      Serializer<? super V> values) {
+    return open(cluster, settings, ProducerConfig.forBulk(settings), keys, values, false);
   }
 
   private static <K, V> Producer<K, V> open(
       Cluster cluster,
       ClientProperties settings,
+      ProducerConfig config,
       Serializer<? super K> keys,
       Serializer<? super V> values,
       boolean isUnattended) {
     cluster.brokers().connections().configure(settings);
-    ProducerConfig config = ProducerConfig.from(settings);
     Partitioner partitioner = Partitioner.configured(settings);
     if (config.delivery().mayReorder()) {
       LoggerFactory.getLogger(Producer.class)

@@ -23,6 +23,7 @@ public record ProducerConfig(
     int compressionLevel,
     @Nullable Transactional transactional) {
   static final int MOST_IN_FLIGHT = 5;
+  private static final int BULK_BATCH_BYTES = 256 << 10;
 
   /**
    * How a batch is brought to its leader.
@@ -45,13 +46,19 @@ public record ProducerConfig(
    * How records are gathered.
    *
    * @param batchBytes what a batch should not exceed
+   * @param grownBatchBytes the same for a busy partition; see {@link PartitionQueue#nextBatchBytes}
    * @param lingerMs how long a batch waits for more records
    * @param bufferBytes what all batches may come to that are not written yet
    * @param maxBlockMs how long {@code send} waits for memory, or for what it must know of a topic
    * @param maxRequestBytes what one request should not exceed
    */
   public record Batching(
-      int batchBytes, int lingerMs, long bufferBytes, int maxBlockMs, int maxRequestBytes) {}
+      int batchBytes,
+      int grownBatchBytes,
+      int lingerMs,
+      long bufferBytes,
+      int maxBlockMs,
+      int maxRequestBytes) {}
 
   /**
    * What the cluster has to know of a producer with transactions.
@@ -67,15 +74,37 @@ public record ProducerConfig(
    * @throws ClientException if one has a bad value, or two contradict each other
    */
   public static ProducerConfig from(ClientProperties properties) {
+    return from(properties, 0);
+  }
+
+  /**
+   * As {@link #from}, for a tool that loads data. Unless {@code batch.size} is set, the batches of
+   * a busy partition grow, because five requests of 16 KB in flight leave its leader mostly idle.
+   */
+  public static ProducerConfig forBulk(ClientProperties properties) {
+    return from(properties, properties.text("batch.size", "").isEmpty() ? BULK_BATCH_BYTES : 0);
+  }
+
+  private static ProducerConfig from(ClientProperties properties, int bulkBatchBytes) {
+    int batchBytes = properties.number("batch.size", 16_384);
+    int lingerMs = properties.number("linger.ms", 5);
+    int bufferBytes = properties.number("buffer.memory", 32 << 20);
+    int maxRequestBytes = properties.number("max.request.size", 1 << 20);
+    CompressionType compression = compression(properties.text("compression.type", "none"));
+    Delivery delivery = delivery(properties, lingerMs);
+    // A topic may refuse a grown batch. Without idempotence, its split could reorder records.
+    int grownBytes =
+        delivery.idempotent()
+            ? Math.min(bulkBatchBytes, Math.min(maxRequestBytes / 4, bufferBytes / 8))
+            : 0;
     Batching batching =
         new Batching(
-            properties.number("batch.size", 16_384),
-            properties.number("linger.ms", 5),
-            properties.number("buffer.memory", 32 << 20),
+            batchBytes,
+            Math.max(batchBytes, grownBytes),
+            lingerMs,
+            bufferBytes,
             properties.number("max.block.ms", 60_000),
-            properties.number("max.request.size", 1 << 20));
-    CompressionType compression = compression(properties.text("compression.type", "none"));
-    Delivery delivery = delivery(properties, batching.lingerMs());
+            maxRequestBytes);
     return new ProducerConfig(
         delivery,
         batching,

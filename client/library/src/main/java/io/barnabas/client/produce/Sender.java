@@ -181,7 +181,8 @@ final class Sender {
     ProduceParts parts = new ProduceParts();
     for (PartitionLine line : led) {
       boolean hasRoom =
-          parts.sizeBytes() + config.batching().batchBytes() <= config.batching().maxRequestBytes();
+          parts.sizeBytes() + config.batching().grownBatchBytes()
+              <= config.batching().maxRequestBytes();
       if ((parts.isEmpty() || hasRoom) && line.maySend(nowNs)) {
         PartitionLine.Outstanding next = line.next();
         if (next != null) {
@@ -283,6 +284,7 @@ final class Sender {
         error == ErrorCode.MESSAGE_TOO_LARGE || error == ErrorCode.RECORD_LIST_TOO_LARGE;
     if (isTooLarge && part.batch().recordCount() > 1) {
       counters.splits.increment();
+      part.line().queue().refusedAsTooLarge();
       part.line().split(part.outstanding(), config::newBatch);
     } else {
       onFailure(
@@ -303,6 +305,7 @@ final class Sender {
   private void written(Part part, long baseOffset, long appendTimeMs) {
     counters.sent.add(part.batch().recordCount());
     part.line().acknowledge(part.outstanding());
+    part.line().queue().acknowledgedAfter(shard.clock().monotonicNs() - part.sentNs());
     part.batch().complete(new Batch.Place(baseOffset, appendTimeMs));
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.SimulatedBroker;
+import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Topics;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.protocol.ErrorCode;
@@ -19,6 +20,7 @@ import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.protocol.message.ProduceResponse.PartitionProduceResponse;
 import io.barnabas.protocol.message.ProduceResponse.TopicProduceResponse;
 import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatchBuilder;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +43,7 @@ class BatchProducerTest {
   private final SimulatedBroker broker = new SimulatedBroker(this::answer);
   private final Topics topics = broker.newTopics();
   private int requests;
+  private int maxMessageBytes = Integer.MAX_VALUE;
   private long producerIds = 100;
 
   private Optional<Message> answer(Message request) {
@@ -73,6 +77,9 @@ class BatchProducerTest {
   }
 
   private PartitionProduceResponse answer(PartitionProduceData data) {
+    if (data.records().bytes().remaining() > maxMessageBytes) {
+      troubles.add(ErrorCode.MESSAGE_TOO_LARGE);
+    }
     ErrorCode trouble = troubles.isEmpty() ? ErrorCode.NONE : troubles.remove();
     int offset = log.size();
     ErrorCode error =
@@ -104,6 +111,11 @@ class BatchProducerTest {
   }
 
   private BatchProducer producer(String... settings) {
+    return producer(ProducerConfig::from, settings);
+  }
+
+  private BatchProducer producer(
+      Function<ClientProperties, ProducerConfig> config, String... settings) {
     Map<String, String> values = new HashMap<>();
     for (String setting : settings) {
       String[] parts = setting.split("=", 2);
@@ -115,7 +127,7 @@ class BatchProducerTest {
         broker.brokers(),
         topics,
         broker.retries(),
-        ProducerConfig.from(new ClientProperties(values)),
+        config.apply(new ClientProperties(values)),
         broker.shard().randomness()::nextInt);
   }
 
@@ -167,6 +179,60 @@ class BatchProducerTest {
     assertThat(log).hasSizeBetween(15, 19);
     broker.run(producer::flush, 100);
     assertThat(log).hasSize(20);
+  }
+
+  /** Sends a megabyte at once, and returns how many requests that took. */
+  private int requestsForAMegabyte(BatchProducer producer) {
+    List<String> values = IntStream.range(0, 5_000).mapToObj("%0200d"::formatted).toList();
+    log.clear();
+    requests = 0;
+    values.forEach(value -> send(producer, value));
+    broker.run(producer::flush, 10_000);
+    assertThat(log).isEqualTo(values);
+    return requests;
+  }
+
+  @Test
+  void bulkBatchesGrowOnceTheLeaderHasAcknowledgedOne() {
+    BatchProducer producer = producer(ProducerConfig::forBulk);
+    assertThat(requestsForAMegabyte(producer)).isGreaterThan(60);
+    assertThat(requestsForAMegabyte(producer)).isEqualTo(6);
+  }
+
+  @Test
+  void batchesDoNotGrowForApplicationsNorWithASizeNorWithoutIdempotence() {
+    for (BatchProducer producer :
+        List.of(
+            producer(),
+            producer(ProducerConfig::forBulk, "batch.size=16384"),
+            producer(ProducerConfig::forBulk, "acks=1"))) {
+      requestsForAMegabyte(producer);
+      assertThat(requestsForAMegabyte(producer)).isGreaterThan(60);
+    }
+  }
+
+  @Test
+  void batchesStopGrowingAfterTheTopicHasRefusedOne() {
+    maxMessageBytes = 20_000;
+    BatchProducer producer = producer(ProducerConfig::forBulk);
+    int ofSmallBatches = requestsForAMegabyte(producer);
+    requestsForAMegabyte(producer);
+    assertThat(producer.metrics().splitBatches()).isPositive();
+    assertThat(requestsForAMegabyte(producer)).isEqualTo(ofSmallBatches);
+  }
+
+  @Test
+  void batchesDoNotGrowOnASlowLink() {
+    ProducerConfig.Batching bulk =
+        ProducerConfig.forBulk(new ClientProperties(Map.of())).batching();
+    PartitionQueue queue = new PartitionQueue(new TopicPartition("t", 0));
+    Batch full = new Batch(queue.partition(), new RecordBatchBuilder(), 16_384, 1, 0);
+    full.add(1, null, ByteBuffer.allocate(16_000), List.of());
+    queue.add(full);
+    queue.acknowledgedAfter(Duration.ofMillis(10).toNanos());
+    assertThat(queue.nextBatchBytes(bulk)).isEqualTo(4 * full.expectedBytes());
+    queue.acknowledgedAfter(Duration.ofSeconds(1).toNanos());
+    assertThat(queue.nextBatchBytes(bulk)).isEqualTo(16_384);
   }
 
   @Test

@@ -59,7 +59,7 @@ final class SharedProducer {
   SharedProducer(Cluster cluster, int bufferBytes) {
     this.cluster = cluster;
     config =
-        ProducerConfig.from(
+        ProducerConfig.forBulk(
             new ClientProperties(
                 Map.of(
                     "acks",
