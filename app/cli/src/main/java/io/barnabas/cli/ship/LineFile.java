@@ -123,14 +123,14 @@ final class LineFile implements Closeable {
     // The bytes before the place come with the same read, so that a truncation can't come between.
     int known = (int) Math.min(CHECKED_BYTES, from.offset());
     long base = from.offset() - known;
-    ByteBuffer bytes = bytes(base, READ_BYTES);
+    int readBytes = Math.max(READ_BYTES, maxBytes);
+    ByteBuffer bytes = bytes(base, readBytes);
     if (bytes.limit() <= known || checksum(bytes.slice(0, known)) != from.tail()) {
       return Lines.noneAt(from);
     }
     List<Lines.Line> lines =
         new LineFormat(bytes(0, LineFormat.HEAD_BYTES), path.toString())
-            .split(
-                bytes.position(known), base, isFinished && bytes.limit() < READ_BYTES, MAX_LINES);
+            .split(bytes.position(known), base, isFinished && bytes.limit() < readBytes, MAX_LINES);
     int fitting =
         (int) lines.stream().takeWhile(it -> it.end() - from.offset() < maxBytes).count() + 1;
     boolean isCut = fitting < lines.size();
@@ -150,7 +150,7 @@ final class LineFile implements Closeable {
                 ? firstOf(from.firstLines(), lines)
                 : from.firstLines(),
             lastOf(from.lastLines(), lines)),
-        isCut || lines.size() == MAX_LINES || bytes.limit() == READ_BYTES);
+        isCut || lines.size() == MAX_LINES || bytes.limit() == readBytes);
   }
 
   private static List<Integer> firstOf(List<Integer> before, List<Lines.Line> lines) {

@@ -65,7 +65,7 @@ final class LineFormat {
         start = bytes.position();
         at = start;
       } else {
-        at += unitBytes;
+        at = skipText(bytes, at + unitBytes, start + LineFile.MAX_LINE_BYTES);
       }
     }
     int rest = (bytes.limit() - start) / unitBytes * unitBytes;
@@ -73,6 +73,16 @@ final class LineFormat {
       lines.add(line(bytes, start, start + rest, 0, base));
     }
     return lines;
+  }
+
+  /** Skips bytes that can't end a line, in a loop that is small enough to be compiled early. */
+  private int skipText(ByteBuffer bytes, int from, int to) {
+    int end = unitBytes == 1 ? Math.min(to, bytes.limit()) : from;
+    int at = from;
+    while (at < end && (bytes.get(at) & 0xff) > '\r') {
+      at++;
+    }
+    return at;
   }
 
   /**

@@ -16,6 +16,10 @@ import org.slf4j.LoggerFactory;
  */
 final class Shipper implements Closeable {
   private static final int MIN_BATCH_BYTES = 8 << 10;
+
+  /** Each transaction waits for several syncs in turn, whatever its size. */
+  private static final int MAX_BATCH_BYTES = 4 << 20;
+
   private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(2);
 
   private final Path path;
@@ -74,7 +78,7 @@ final class Shipper implements Closeable {
     if (tookNs > SLOW_NS) {
       batchBytes = Math.max(MIN_BATCH_BYTES, batchBytes / 4);
     } else if (2 * sent.lines().stream().mapToLong(it -> it.remaining() + 1).sum() >= batchBytes) {
-      batchBytes = Math.min(LineFile.READ_BYTES, batchBytes + batchBytes / 2);
+      batchBytes = Math.min(MAX_BATCH_BYTES, batchBytes + batchBytes / 2);
     }
   }
 

@@ -92,6 +92,13 @@ class FollowedLogTest {
     append(file, text.toString());
   }
 
+  @Test
+  void aLargeBatchIsReadAtOnce() throws IOException {
+    append(file, ("x".repeat(999) + "\n").repeat(5_000));
+    assertThat(log.next(4_000_000).lines()).hasSize(4_000);
+    assertThat(log.next(4_000_000).lines()).hasSize(1_000);
+  }
+
   private Path rename() throws IOException {
     Path rotated = Files.move(file, folder.resolve("app.log." + nowMs));
     append(file, "");
