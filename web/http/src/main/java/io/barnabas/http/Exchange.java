@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.environment.Defects;
 import io.barnabas.observability.guard.BrowserGuard;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -28,6 +29,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,6 +60,7 @@ public final class Exchange {
   private boolean keepsAlive;
   private boolean hasBegun;
   private long writePatienceNs;
+  private @Nullable ChannelFuture writing;
   private @Nullable HttpObject last;
 
   /** Writes a body of unknown length. */
@@ -195,8 +198,9 @@ public final class Exchange {
     if (head.isHead() || content.remaining() <= PIECE_BYTES) {
       last = whole(status, content);
     } else {
-      write(new DefaultHttpResponse(HttpVersion.HTTP_1_1, begin(status), responseHeaders));
-      write(content);
+      writeHeaders(status);
+      write(content, Unpooled::wrappedBuffer);
+      awaitWritten();
       last = LastHttpContent.EMPTY_LAST_CONTENT;
     }
   }
@@ -218,8 +222,8 @@ public final class Exchange {
       return;
     }
     connection.resetOnClose(head.isHttp10());
-    write(new DefaultHttpResponse(HttpVersion.HTTP_1_1, begin(status), responseHeaders));
-    OutputStream out = new BufferedOutputStream(new Pieces());
+    writeHeaders(status);
+    OutputStream out = new BufferedOutputStream(new Pieces(), PIECE_BYTES);
     writer.writeTo(out);
     out.flush();
     connection.resetOnClose(false);
@@ -255,16 +259,28 @@ public final class Exchange {
     return HttpResponseStatus.valueOf(status);
   }
 
-  private void write(ByteBuffer content) throws IOException {
+  /** Returns while the last piece is being sent, so that the handler can prepare the next. */
+  private void write(ByteBuffer content, Function<ByteBuffer, ByteBuf> toPiece) throws IOException {
     for (int at = content.position(); at < content.limit(); at += PIECE_BYTES) {
       ByteBuffer piece = content.slice(at, Math.min(PIECE_BYTES, content.limit() - at));
-      write(new DefaultHttpContent(Unpooled.wrappedBuffer(piece)));
+      awaitWritten();
+      writing = connection.write(new DefaultHttpContent(toPiece.apply(piece)));
     }
   }
 
-  private void write(HttpObject part) throws IOException {
+  private void writeHeaders(int status) throws IOException {
+    writing =
+        connection.write(
+            new DefaultHttpResponse(HttpVersion.HTTP_1_1, begin(status), responseHeaders));
+    awaitWritten();
+  }
+
+  private void awaitWritten() throws IOException {
+    ChannelFuture written = writing;
+    if (written == null) {
+      return;
+    }
     long startNs = System.nanoTime();
-    ChannelFuture written = connection.write(part);
     try {
       written.await(Math.min(writePatienceNs, limits.stallTime().toNanos()), TimeUnit.NANOSECONDS);
     } catch (InterruptedException closing) {
@@ -286,7 +302,12 @@ public final class Exchange {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-      Exchange.this.write(ByteBuffer.wrap(bytes, offset, length));
+      Exchange.this.write(ByteBuffer.wrap(bytes, offset, length), Unpooled::copiedBuffer);
+    }
+
+    @Override
+    public void flush() throws IOException {
+      awaitWritten();
     }
   }
 }

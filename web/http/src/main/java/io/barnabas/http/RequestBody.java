@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class RequestBody extends InputStream {
   static final int AHEAD_BYTES = 16 << 10;
+  static final int MAX_AHEAD_BYTES = 256 << 10;
 
   /** The memory overhead of each queued piece. */
   private static final int PIECE_BYTES = 96;
@@ -24,6 +25,7 @@ final class RequestBody extends InputStream {
   private long patienceNs;
   private long earnedNsPerByte;
   private int queuedBytes;
+  private long readBytes;
   private boolean isComplete;
   private boolean isBroken;
   private boolean hasDemanded;
@@ -48,7 +50,8 @@ final class RequestBody extends InputStream {
     isComplete = isLast;
     hasDemanded = false;
     notifyAll();
-    return queuedBytes < AHEAD_BYTES;
+    // Each pause costs two thread switches. A handler that has read much has reserved memory.
+    return queuedBytes < Math.clamp(readBytes / 4, AHEAD_BYTES, MAX_AHEAD_BYTES);
   }
 
   /** Lets a body of any size arrive, at a rate of at least 16 KB a second. */
@@ -88,6 +91,7 @@ final class RequestBody extends InputStream {
     ByteBuffer piece = pieces.element();
     int count = Math.min(length, piece.remaining());
     piece.get(into, offset, count);
+    readBytes += count;
     patienceNs = Math.min(maxPatienceNs, patienceNs + count * earnedNsPerByte);
     if (!piece.hasRemaining()) {
       queuedBytes -= pieces.remove().capacity() + PIECE_BYTES;
