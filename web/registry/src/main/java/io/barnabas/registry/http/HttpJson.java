@@ -16,7 +16,6 @@ import com.fasterxml.jackson.core.util.BufferRecycler;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.barnabas.http.JsonCodec;
-import java.io.ByteArrayInputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,8 +23,11 @@ import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
 import java.io.PushbackReader;
 import java.io.Reader;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -36,6 +38,7 @@ import java.util.Deque;
 public final class HttpJson {
   private static final int MAX_DEPTH = 100;
   private static final int HEAD_BYTES = 4;
+  private static final char BYTE_ORDER_MARK = '\uFEFF';
 
   private static final JsonFactory STREAMS = factory(-1);
 
@@ -66,8 +69,11 @@ public final class HttpJson {
    */
   public JsonNode read(byte[] bytes) {
     try {
+      // Records are parsed one by one, and a Reader would allocate 8 KB for each.
+      CharBuffer text = strictDecoder(bytes).decode(ByteBuffer.wrap(bytes));
+      int start = text.hasRemaining() && text.get(0) == BYTE_ORDER_MARK ? 1 : 0;
       return JsonCodec.exactTree(
-          reader, reader.createParser(strictly(new ByteArrayInputStream(bytes))));
+          reader, reader.createParser(text.array(), start, text.limit() - start));
     } catch (IOException | NumberFormatException e) {
       throw errorOf(e);
     }
@@ -141,14 +147,20 @@ public final class HttpJson {
     };
   }
 
-  /**
-   * Decodes the characters strictly. Given raw bytes, Jackson would silently replace malformed
-   * sequences.
-   */
   private static Reader strictly(InputStream bytes) throws IOException {
     PushbackInputStream in = new PushbackInputStream(bytes, HEAD_BYTES);
     byte[] head = in.readNBytes(HEAD_BYTES);
     in.unread(head);
+    var text = new PushbackReader(new InputStreamReader(in, strictDecoder(head)));
+    int first = text.read();
+    if (first >= 0 && first != BYTE_ORDER_MARK) {
+      text.unread(first);
+    }
+    return text;
+  }
+
+  /** Given raw bytes, Jackson would silently replace malformed sequences. */
+  private static CharsetDecoder strictDecoder(byte[] head) throws IOException {
     var context =
         new IOContext(
             StreamReadConstraints.defaults(),
@@ -157,17 +169,8 @@ public final class HttpJson {
             new BufferRecycler(),
             ContentReference.unknown(),
             false);
-    String encoding =
-        new ByteSourceJsonBootstrapper(context, head, 0, head.length)
-            .detectEncoding()
-            .getJavaName();
-    var text =
-        new PushbackReader(new InputStreamReader(in, Charset.forName(encoding).newDecoder()));
-    int first = text.read();
-    if (first >= 0 && first != '\uFEFF') {
-      text.unread(first);
-    }
-    return text;
+    var encoding = new ByteSourceJsonBootstrapper(context, head, 0, head.length).detectEncoding();
+    return Charset.forName(encoding.getJavaName()).newDecoder();
   }
 
   /** A tree, map, list, record or scalar as JSON on one line. */

@@ -1,11 +1,11 @@
 package io.barnabas.registry.proxy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.registry.http.HttpError;
 import io.barnabas.registry.http.HttpJson;
 import io.barnabas.schema.encode.EncodingBudget;
 import io.barnabas.schema.encode.EncodingException;
 import io.barnabas.schema.encode.PayloadEncoder;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -35,12 +35,11 @@ record EncodedPayloads(List<byte @Nullable []> payloads, Optional<ProxySchemas.C
       byte[] text = texts.get(i);
       try {
         if (text != null) {
-          JsonNode value = json.read(text);
           texts.set(
               i,
               format == EmbeddedFormat.BINARY
-                  ? base64(value)
-                  : encoderOf(part, schema).encode(value, budget));
+                  ? base64(text)
+                  : encoderOf(part, schema).encode(json.read(text), budget));
         }
       } catch (EncodingException e) {
         throw new HttpError(
@@ -61,12 +60,13 @@ record EncodedPayloads(List<byte @Nullable []> payloads, Optional<ProxySchemas.C
         .encoder();
   }
 
-  private static byte[] base64(JsonNode value) throws EncodingException {
-    if (!value.isTextual()) {
+  /** {@link ProduceBody} has rewritten the JSON text, and escapes no character of base64. */
+  private static byte[] base64(byte[] text) throws EncodingException {
+    if (text[0] != '"') {
       throw new EncodingException("expected a string in base64");
     }
     try {
-      return Base64.getDecoder().decode(value.textValue());
+      return Base64.getDecoder().decode(Arrays.copyOfRange(text, 1, text.length - 1));
     } catch (IllegalArgumentException e) {
       throw new EncodingException("expected base64: " + e.getMessage());
     }

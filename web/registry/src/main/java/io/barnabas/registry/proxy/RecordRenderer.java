@@ -84,13 +84,8 @@ final class RecordRenderer {
               "The record exceeds the limit of %d bytes or %d headers"
                   .formatted(maxRecordBytes, MAX_HEADERS)));
     }
-    put(out, "key", record.keyCopy(), options.keys(), header(headers.get(), Framed.KEY_HEADER));
-    put(
-        out,
-        "value",
-        record.valueCopy(),
-        options.values(),
-        header(headers.get(), Framed.VALUE_HEADER));
+    put(out, "key", record.keyCopy(), options.keys(), headers.get());
+    put(out, "value", record.valueCopy(), options.values(), headers.get());
     if (!headers.get().isEmpty()) {
       ArrayNode list = out.putArray("headers");
       headers
@@ -106,7 +101,7 @@ final class RecordRenderer {
       String part,
       @Nullable ByteBuffer copy,
       ReadOptions.Format format,
-      @Nullable ByteBuffer header) {
+      List<RecordHeader> headers) {
     if (copy == null) {
       out.putNull(part);
       return;
@@ -117,7 +112,7 @@ final class RecordRenderer {
         case BINARY -> out.put(part, bytes);
         case TEXT -> out.put(part, text(bytes));
         case JSON -> out.set(part, tree(bytes));
-        case SCHEMA -> putDecoded(out, part, bytes, header);
+        case SCHEMA -> putDecoded(out, part, bytes, headers);
       }
     } catch (IOException | InvalidSchemaException e) {
       // Omit the key or value field, because null would look like a tombstone.
@@ -145,8 +140,10 @@ final class RecordRenderer {
     }
   }
 
-  private void putDecoded(ObjectNode out, String part, byte[] bytes, @Nullable ByteBuffer header)
+  private void putDecoded(ObjectNode out, String part, byte[] bytes, List<RecordHeader> headers)
       throws IOException, InvalidSchemaException {
+    ByteBuffer header =
+        header(headers, part.equals("key") ? Framed.KEY_HEADER : Framed.VALUE_HEADER);
     Framed framed =
         Framed.of(ByteBuffer.wrap(bytes), header)
             .orElseThrow(() -> new IOException("it names no schema"));

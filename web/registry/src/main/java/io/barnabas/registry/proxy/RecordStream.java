@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
 
 /**
  * Streams a topic's records as they arrive. It polls the end offsets and fetches only existing
@@ -128,9 +129,9 @@ final class RecordStream {
       // Authorize after the fetch, so that records written after access was revoked are never sent.
       authorize();
       route.quotas().charge(request.caller(), QuotaKey.FETCHED_BYTES, page.fetchedBytes());
+      LongFunction<String> ids = position.idsAlong(partition);
       for (Page.Line line : page.lines()) {
-        position.offsets().put(partition, line.offset() + 1);
-        events.add("", position.id(), line.json());
+        events.add("", ids.apply(line.offset() + 1), line.json());
       }
       events.flush();
     }

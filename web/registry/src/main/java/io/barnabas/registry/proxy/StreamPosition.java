@@ -1,9 +1,12 @@
 package io.barnabas.registry.proxy;
 
+import static java.util.stream.Collectors.joining;
+
 import io.barnabas.registry.http.HttpError;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.LongFunction;
 
 /**
  * The position at which a stream resumes. It is sent as the event id: {@code TOPIC_ID/0:17,1:4}.
@@ -28,7 +31,24 @@ record StreamPosition(String topicId, SortedMap<Integer, Long> offsets) {
 
   String id() {
     return offsets.entrySet().stream()
-        .map(it -> it.getKey() + ":" + it.getValue())
-        .collect(Collectors.joining(",", topicId + "/", ""));
+        .map(StreamPosition::pair)
+        .collect(joining(",", topicId + "/", ""));
+  }
+
+  /** Gives the id for each next offset of one partition, without formatting the others again. */
+  LongFunction<String> idsAlong(int partition) {
+    String before =
+        offsets.headMap(partition).entrySet().stream()
+            .map(it -> pair(it) + ",")
+            .collect(joining("", topicId + "/", partition + ":"));
+    String after =
+        offsets.tailMap(partition + 1).entrySet().stream()
+            .map(it -> "," + pair(it))
+            .collect(joining());
+    return offset -> before + offset + after;
+  }
+
+  private static String pair(Map.Entry<Integer, Long> offset) {
+    return offset.getKey() + ":" + offset.getValue();
   }
 }

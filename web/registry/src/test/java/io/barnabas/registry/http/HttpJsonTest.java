@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.management.ManagementFactory;
 import java.nio.charset.Charset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,24 @@ class HttpJsonTest {
       }
     }
     assertThat(json.read("1".getBytes(UTF_8)).intValue()).isOne();
+  }
+
+  @Test
+  void emptyInputIsAMissingNode() {
+    assertThat(json.read(new byte[0]).isMissingNode()).isTrue();
+    assertThat(json.read("\ufeff".getBytes(UTF_8)).isMissingNode()).isTrue();
+  }
+
+  @Test
+  void aSmallDocumentAllocatesNoReadBuffer() {
+    var thread = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+    byte[] document = "{\"celsius\":21}".getBytes(UTF_8);
+    json.read(document);
+    long before = thread.getCurrentThreadAllocatedBytes();
+    for (int i = 0; i < 1_000; i++) {
+      json.read(document);
+    }
+    assertThat((thread.getCurrentThreadAllocatedBytes() - before) / 1_000).isLessThan(2_500);
   }
 
   @Test
