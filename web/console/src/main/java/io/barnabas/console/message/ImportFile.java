@@ -56,9 +56,13 @@ final class ImportFile implements AutoCloseable {
     long size = 0;
     long lineStart = 0;
     for (int count; (count = upload.body().readNBytes(piece, 0, piece.length)) > 0; ) {
-      for (int i = 0; i < count; i++) {
-        lineStart = piece[i] == '\n' || piece[i] == '\r' ? size + i + 1 : lineStart;
+      int afterLastEnding = count;
+      while (afterLastEnding > 0
+          && piece[afterLastEnding - 1] != '\n'
+          && piece[afterLastEnding - 1] != '\r') {
+        afterLastEnding--;
       }
+      lineStart = afterLastEnding > 0 ? size + afterLastEnding : lineStart;
       size += count;
       // A line is in memory several times over while it is parsed.
       if (size - lineStart > ConsoleMemory.MESSAGE_BYTES) {

@@ -26,16 +26,41 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the messages that a topic would reject. A broker rejects a whole batch for one of them, so
  * an import must know before it sends any.
- *
- * @param configs the topic's
- * @param times {@code now}, {@code keep}, or empty to keep timestamps unless retention would delete
- *     the message
  */
-record ImportRules(Map<String, String> configs, String times) {
+final class ImportRules {
   private static final int BATCH_BYTES = 61;
 
   /** The attributes and deltas of a batch's first record. */
   private static final int RECORD_BYTES = 3;
+
+  private final boolean keepsTimes;
+  private final long retentionMs;
+  private final long maxBeforeMs;
+  private final long maxAfterMs;
+  private final long maxBytes;
+  private final boolean needsKey;
+  private final boolean validatesKeys;
+  private final boolean validatesValues;
+  private final boolean isScheduleTopic;
+
+  /**
+   * @param configs the topic's
+   * @param times {@code now}, {@code keep}, or empty to keep timestamps unless retention would
+   *     delete the message
+   */
+  private ImportRules(Map<String, String> configs, String times) {
+    keepsTimes = !times.equals("now");
+    boolean isTimed = !has(configs, "message.timestamp.type", "LogAppendTime");
+    boolean expires = isTimed && times.isEmpty() && has(configs, "cleanup.policy", "delete");
+    retentionMs = expires ? limit(configs, "retention.ms") : Long.MAX_VALUE;
+    maxBeforeMs = isTimed ? limit(configs, "message.timestamp.before.max.ms") : Long.MAX_VALUE;
+    maxAfterMs = isTimed ? limit(configs, "message.timestamp.after.max.ms") : Long.MAX_VALUE;
+    maxBytes = limit(configs, "max.message.bytes");
+    needsKey = has(configs, "cleanup.policy", "compact");
+    validatesKeys = has(configs, ValidationSettings.KEYS, "true");
+    validatesValues = has(configs, ValidationSettings.VALUES, "true");
+    isScheduleTopic = !configs.getOrDefault(ScheduleSettings.TARGET, "").isEmpty();
+  }
 
   static ImportRules of(Cluster cluster, String topic, String times) {
     if (!Set.of("", "now", "keep").contains(times)) {
@@ -52,23 +77,20 @@ record ImportRules(Map<String, String> configs, String times) {
 
   ProducerRecord<ByteBuffer, ByteBuffer> recordOf(MessageLine message, String topic, long nowMs) {
     Long timeMs = message.time();
-    if (times.equals("now")) {
+    if (!keepsTimes) {
       return message.withoutTime().to(topic, nowMs);
     }
-    if (timeMs != null && timeMs >= 0 && !has("message.timestamp.type", "LogAppendTime")) {
+    if (timeMs != null && timeMs >= 0) {
       checkTime(timeMs, nowMs);
     }
     return message.to(topic, nowMs);
   }
 
   private void checkTime(long timeMs, long nowMs) {
-    if (times.isEmpty()
-        && has("cleanup.policy", "delete")
-        && nowMs - timeMs > limit("retention.ms")) {
+    if (nowMs - timeMs > retentionMs) {
       throw refusal(timeMs, nowMs, "the topic's retention would delete this record");
     }
-    if (nowMs - timeMs > limit("message.timestamp.before.max.ms")
-        || timeMs - nowMs > limit("message.timestamp.after.max.ms")) {
+    if (nowMs - timeMs > maxBeforeMs || timeMs - nowMs > maxAfterMs) {
       throw refusal(timeMs, nowMs, "the topic's timestamp limits would reject this record");
     }
   }
@@ -82,23 +104,20 @@ record ImportRules(Map<String, String> configs, String times) {
 
   void check(ProducerRecord<ByteBuffer, ByteBuffer> record) {
     require(
-        record.key() != null || !has("cleanup.policy", "compact"),
-        "the topic is compacted, so every message needs a key");
+        record.key() != null || !needsKey, "the topic is compacted, so every message needs a key");
     long bytes = batchBytes(record);
-    if (bytes > limit("max.message.bytes")) {
+    if (bytes > maxBytes) {
       throw refusal(
           "the message takes %d bytes, and the topic's max.message.bytes is %d"
-              .formatted(bytes, limit("max.message.bytes")));
+              .formatted(bytes, maxBytes));
     }
     require(
-        !has(ValidationSettings.KEYS, "true")
-            || hasSchemaId(record, record.key(), Framed.KEY_HEADER),
+        !validatesKeys || hasSchemaId(record, record.key(), Framed.KEY_HEADER),
         "the topic validates schemas, and the key has no schema id");
     require(
-        !has(ValidationSettings.VALUES, "true")
-            || hasSchemaId(record, record.value(), Framed.VALUE_HEADER),
+        !validatesValues || hasSchemaId(record, record.value(), Framed.VALUE_HEADER),
         "the topic validates schemas, and the value has no schema id");
-    if (!configs.getOrDefault(ScheduleSettings.TARGET, "").isEmpty()) {
+    if (isScheduleTopic) {
       require(
           !hasHeader(record, ScheduleHeaders.DONE),
           "this is a receipt (schedule-done), so the file also has delivered messages, which would be delivered again. Export only the pending messages, on the topic's Scheduled tab");
@@ -135,14 +154,14 @@ record ImportRules(Map<String, String> configs, String times) {
     return bytes == null ? 1 : Varint.sizeOfSigned(bytes.remaining()) + bytes.remaining();
   }
 
-  private boolean has(String config, String value) {
+  private static boolean has(Map<String, String> configs, String config, String value) {
     return configs
         .getOrDefault(config, "")
         .toLowerCase(Locale.ROOT)
         .contains(value.toLowerCase(Locale.ROOT));
   }
 
-  private long limit(String name) {
+  private static long limit(Map<String, String> configs, String name) {
     long limit = Long.parseLong(configs.getOrDefault(name, "-1"));
     return limit < 0 ? Long.MAX_VALUE : limit;
   }

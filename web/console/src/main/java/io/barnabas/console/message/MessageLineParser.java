@@ -14,7 +14,7 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 record MessageLineParser(String line, JsonParser parser) {
   private static final ObjectMapper MAPPER =
       new ObjectMapper(Json.boundedFactory()).enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+  private static final Pattern PARTITION = Pattern.compile("\\d{1,9}");
 
   /**
    * @throws BadRequestException if the line is malformed
@@ -81,7 +82,7 @@ record MessageLineParser(String line, JsonParser parser) {
     if (parser.hasToken(JsonToken.VALUE_NULL) || text.equals("-1")) {
       return null;
     }
-    require(text.matches("\\d{1,9}"), "the partition must be a non-negative integer");
+    require(PARTITION.matcher(text).matches(), "the partition must be a non-negative integer");
     return Integer.valueOf(text);
   }
 
@@ -110,16 +111,11 @@ record MessageLineParser(String line, JsonParser parser) {
     }
     int start = (int) parser.currentTokenLocation().getCharOffset();
     JsonNode node = parser.readValueAsTree();
-    boolean isExported =
-        node.isObject()
-            && !node.isEmpty()
-            && node.properties().stream()
-                .allMatch(
-                    it ->
-                        Set.of("text", "base64").contains(it.getKey())
-                            && it.getValue().isValueNode());
-    return isExported
-        ? MAPPER.treeToValue(node, Bytes.class)
+    JsonNode text = node.path("text");
+    JsonNode base64 = node.path("base64");
+    int exportedFields = (text.isValueNode() ? 1 : 0) + (base64.isValueNode() ? 1 : 0);
+    return exportedFields > 0 && exportedFields == node.size()
+        ? new Bytes(text.asText(null), base64.asText(null))
         : new Bytes(line.substring(start, (int) parser.currentLocation().getCharOffset()), null);
   }
 

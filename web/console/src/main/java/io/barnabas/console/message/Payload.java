@@ -1,5 +1,7 @@
 package io.barnabas.console.message;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.console.schema.Decoded;
@@ -10,8 +12,6 @@ import io.barnabas.schema.limit.ValueTooLargeException;
 import io.barnabas.schema.value.ValueDecoder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +41,9 @@ public record Payload(
   private static final String TEXT_CONTROLS = "\t\n\r\f\013\033\001\034\035\036\037";
 
   private static final char LAST_CONTROL = 0x1f;
+
+  /** What a String has in place of malformed bytes. */
+  private static final char REPLACEMENT = '\uFFFD';
 
   private static final Payload NONE = new Payload("none", "", 0, false, "");
 
@@ -171,19 +174,19 @@ public record Payload(
         end--;
       }
     }
-    try {
-      String text =
-          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, 0, end)).toString();
-      // A separator does not come first; a binary flag or a length does.
-      boolean isFlag = !text.isEmpty() && text.charAt(0) == 1;
-      return !isFlag && text.chars().allMatch(Payload::isReadable) ? text : null;
-    } catch (CharacterCodingException e) {
+    // A separator does not come first; a binary flag or a length does.
+    if (end > 0 && bytes[0] == 1) {
       return null;
     }
-  }
-
-  private static boolean isReadable(int character) {
-    return character > LAST_CONTROL || TEXT_CONTROLS.indexOf(character) >= 0;
+    for (int at = 0; at < end; at++) {
+      if ((bytes[at] & ~LAST_CONTROL) == 0 && TEXT_CONTROLS.indexOf(bytes[at]) < 0) {
+        return null;
+      }
+    }
+    String text = new String(bytes, 0, end, UTF_8);
+    boolean isWellFormed =
+        text.indexOf(REPLACEMENT) < 0 || UTF_8.encode(text).equals(ByteBuffer.wrap(bytes, 0, end));
+    return isWellFormed ? text : null;
   }
 
   /** The number that a message's details give for four or eight bytes of binary data, or null. */

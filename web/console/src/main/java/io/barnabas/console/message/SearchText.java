@@ -140,7 +140,7 @@ public final class SearchText {
     String shown = textOf(format, decode.get());
     return shown == null
         ? !format.usesSchemas() && isInBytes(wanted, payload)
-        : wanted.isIn(UTF_8.encode(shown))
+        : wanted.isIn(ByteBuffer.wrap(shown.getBytes(UTF_8)))
             || (format == PayloadFormat.HEX && !hex.isEmpty() && shown.contains(hex));
   }
 

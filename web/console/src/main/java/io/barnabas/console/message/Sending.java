@@ -154,7 +154,7 @@ public final class Sending {
   }
 
   static Producer<ByteBuffer, ByteBuffer> open(Cluster cluster) {
-    return Producer.open(cluster, SOON, Serializer.buffers(), Serializer.buffers());
+    return Producer.openForBulk(cluster, SOON, Serializer.buffers(), Serializer.buffers());
   }
 
   private static @Nullable ByteBuffer encodeOrNull(@Nullable String text) {
@@ -178,9 +178,10 @@ public final class Sending {
 
   /** Half of a surrogate pair is refused; it would become a question mark. */
   static ByteBuffer encode(String text) {
-    if (!UTF_8.newEncoder().canEncode(text)) {
+    byte[] bytes = text.getBytes(UTF_8);
+    if (!new String(bytes, UTF_8).equals(text)) {
       throw new BadRequestException("a text has an unpaired surrogate, which UTF-8 can't hold");
     }
-    return ByteBuffer.wrap(text.getBytes(UTF_8));
+    return ByteBuffer.wrap(bytes);
   }
 }

@@ -24,12 +24,23 @@ final class TextMatcher {
 
   private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;:?]{0,64}[A-Za-z]");
 
+  private static final int MAY_BEGIN = 1;
+  private static final int NEEDS_DECODING = 2;
+
   private final String wanted;
   private final byte[] wantedBytes;
+
+  /** The flags of each byte value. Comparisons in their place would mispredict on most text. */
+  private final byte[] flags = new byte[256];
 
   TextMatcher(String text) {
     wanted = fold(text);
     wantedBytes = wanted.getBytes(UTF_8);
+    for (int one = 0; one < flags.length; one++) {
+      boolean mayBegin = wantedBytes.length > 0 && upperCase((byte) one) == wantedBytes[0];
+      boolean isPlain = one < 0x80 && one != '\\' && one != ESCAPE;
+      flags[one] = (byte) ((mayBegin ? MAY_BEGIN : 0) | (isPlain ? 0 : NEEDS_DECODING));
+    }
   }
 
   private static String fold(String text) {
@@ -44,15 +55,15 @@ final class TextMatcher {
     if (payload == null) {
       return false;
     }
-    boolean isPlain = true;
+    int seen = 0;
     for (int at = payload.position(); at < payload.limit(); at++) {
-      byte one = payload.get(at);
-      if (upperCase(one) == wantedBytes[0] && isAt(payload, at)) {
+      int flag = flags[payload.get(at) & 0xff];
+      if ((flag & MAY_BEGIN) != 0 && isAt(payload, at)) {
         return true;
       }
-      isPlain &= one >= 0 && one != '\\' && one != ESCAPE;
+      seen |= flag;
     }
-    return !isPlain && isInDecoded(payload.slice());
+    return (seen & NEEDS_DECODING) != 0 && isInDecoded(payload.slice());
   }
 
   private boolean isAt(ByteBuffer payload, int at) {

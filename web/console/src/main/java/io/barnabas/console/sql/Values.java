@@ -122,7 +122,8 @@ final class Values {
         at += next == '_' ? Character.charCount(text.codePointAt(at)) : 1;
       } else if (afterAny >= 0) {
         wanted = afterAny;
-        at = ++retryAt;
+        retryAt = nextStart(text, retryAt + 1, pattern, wanted);
+        at = retryAt;
       } else {
         return false;
       }
@@ -131,5 +132,14 @@ final class Values {
       wanted++;
     }
     return wanted == pattern.length();
+  }
+
+  /** The first place from which the rest of a pattern after a % may match, or the text's end. */
+  private static int nextStart(String text, int from, String pattern, int rest) {
+    if (rest < pattern.length() && pattern.charAt(rest) == '_') {
+      return from;
+    }
+    int found = rest < pattern.length() ? text.indexOf(pattern.charAt(rest), from) : -1;
+    return found < 0 ? text.length() : found;
   }
 }

@@ -56,6 +56,14 @@ class TransferTest {
   }
 
   @Test
+  void aReplacementCharacterIsTextButMalformedBytesAreNot() {
+    assertThat(Payload.textOf(bytes('a', 0xef, 0xbf, 0xbd))).isEqualTo("a\uFFFD");
+    assertThat(Payload.textOf(bytes('a', 0xef, 0xbf))).isNull();
+    assertThat(Payload.textOf(bytes(0xef, 0xbf, 0xbd, 0xed, 0xa0, 0x80))).isNull();
+    assertThat(Payload.textOf(bytes('a', 0x7))).isNull();
+  }
+
+  @Test
   void aMessageComesBackByteByByte() throws IOException {
     ConsumerRecord<ByteBuffer, ByteBuffer> message =
         read(
