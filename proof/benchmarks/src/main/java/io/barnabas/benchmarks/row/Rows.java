@@ -195,6 +195,7 @@ public record Rows(int coldGigabytes, int restartGigabytes, CloudVolume.Kind vol
             new QueueRow(),
             new RegistryRow(),
             new HttpRow(),
+            new InterfacesRow(),
             new ConsoleRow(),
             new ScheduleRow(),
             new ScheduleRow.Cleaning(),
