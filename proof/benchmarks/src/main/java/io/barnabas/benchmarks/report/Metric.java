@@ -178,6 +178,7 @@ public enum Metric {
   PROXY_WRITE("the same with the HTTP proxy, 5,000 records a request", "s", 2),
   CONSOLE_IMPORT("the same with the web console's import", "s", 2),
   KCAT_READ("read them: kcat", "s", 2),
+  KCAT_READ_AHEAD("read them: kcat with a queue that holds them all", "s", 2),
   CONSOLE_CONSUMER("read them: the console consumer", "s", 2),
   PROXY_READ("read them: the HTTP proxy, in pages of 1 MB", "s", 2),
   CONSOLE_SQL("read them: SQL that groups by a field", "s", 2),

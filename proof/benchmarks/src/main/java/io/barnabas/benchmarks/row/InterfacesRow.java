@@ -30,6 +30,10 @@ record InterfacesRow() implements Row {
   private static final int LINE_BYTES = 200;
   private static final int LINES_PER_POST = 5_000;
 
+  /** By default, librdkafka pauses for up to a second whenever its queue is full. */
+  private static final String LARGE_QUEUE =
+      " -X queued.min.messages=10000000 -X queued.max.messages.kbytes=2000000";
+
   /** Occurs once in each record of the proxy's pages. */
   private static final String RECORD = "\"timestamp\":";
 
@@ -47,7 +51,10 @@ record InterfacesRow() implements Row {
     int consolePort = BrokerProcess.freePort();
     try (BrokerProcess broker =
             BrokerProcess.start(
-                plain.with("http.port=" + proxyPort, "console.port=" + consolePort),
+                plain.with(
+                    "http.port=" + proxyPort,
+                    "console.port=" + consolePort,
+                    "group.initial.rebalance.delay.ms=0"),
                 session.data());
         HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       Files.write(broker.folder().resolve("lines"), lines().toList());
@@ -96,8 +103,9 @@ record InterfacesRow() implements Row {
       Map<Metric, Double> seconds) {
     void run() throws IOException {
       write(Metric.KCAT_WRITE, topic, it -> shell("kcat -b $server -P -l lines -t " + it));
-      read(
-          Metric.KCAT_READ, () -> countLines("kcat -b $server -C -q -c " + LINES + " -t " + topic));
+      String kcat = "kcat -b $server -C -q -c " + LINES + " -t " + topic;
+      read(Metric.KCAT_READ, () -> countLines(kcat));
+      read(Metric.KCAT_READ_AHEAD, () -> countLines(kcat + LARGE_QUEUE));
       read(
           Metric.CONSOLE_CONSUMER,
           () ->
