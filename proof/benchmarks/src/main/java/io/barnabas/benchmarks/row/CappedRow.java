@@ -123,7 +123,8 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
         new CloudVolume(kind, session.data(), SPARE_GIGABYTES + bytesIn(longest) / 1_000_000_000)) {
       switch (load) {
         case CAPPED_BACKUP -> measureBesideBackup(session, volume);
-        case CAPPED_REBUILD, CAPPED_REPAIR -> measureBesideRebuild(session, volume);
+        case CAPPED_REBUILD -> measureBesideRebuild(session, volume);
+        case CAPPED_REPAIR -> measureBesideRepair(session, volume);
         default -> {
           try (var broker = BrokerProcess.start(contestant(session), volume.folder())) {
             measureOn(session.of(broker), volume);
@@ -209,54 +210,73 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
   }
 
   /**
-   * Node 0 has the capped volume, and is assigned a cold topic that node 1 leads. It follows the
-   * producers' topic. For a repair it leads that, and the cold partition is below its minimum.
+   * Node 1 leads everything. Node 0, on the capped volume, follows the producers' topic and is
+   * given the cold one.
    */
   private void measureBesideRebuild(Session session, CloudVolume volume) throws IOException {
-    boolean isRepair = load == Load.CAPPED_REPAIR;
-    NewTopic live = topicOn(name(), load.partitions, isRepair ? List.of(0) : List.of(1, 0));
-    Filling cold =
-        isRepair
-            ? new Filling("cold", 1, REPAIRED_BYTES / kind.slowdown(), 32, SIZES.meanBytes())
-            : coldTopic(session);
-    try (var nodes =
-            ThreeNodes.start(
-                session.contestant(), id -> id == 0 ? volume.folder() : session.data(), List.of());
+    NewTopic live = topicOn(name(), load.partitions, List.of(1, 0));
+    try (var nodes = threeNodes(session, volume);
         var admin = Admin.create(Endpoint.of(nodes.node(1)).settings());
         var clients = clients(session.of(nodes.node(1)), live)) {
       clients.prime();
-      NewTopic created =
-          topicOn(cold.topic(), cold.partitions(), List.of(1))
-              .configs(Map.of("min.insync.replicas", isRepair ? "2" : "1"));
-      var id = join(admin.createTopics(List.of(created)).topicId(cold.topic()));
-      cold.into(
-          nodes.node(1),
-          session.data(),
-          new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits()));
+      fill(session.of(nodes.node(1)), admin, coldTopic(session), List.of(1));
       warmUp(session, volume, clients);
       var target = Optional.of(new NewPartitionReassignment(List.of(1, 0)));
-      join(
-          admin
-              .alterPartitionReassignments(
-                  IntStream.range(0, cold.partitions())
-                      .boxed()
-                      .collect(
-                          Collectors.toMap(
-                              it -> new TopicPartition(cold.topic(), it), _ -> target)))
-              .all());
-      var seconds =
-          isRepair ? CompletableFuture.supplyAsync(() -> secondsToReassign(admin)) : null;
+      var targets =
+          IntStream.range(0, COLD_PARTITIONS)
+              .boxed()
+              .collect(Collectors.toMap(it -> new TopicPartition("cold", it), _ -> target));
+      join(admin.alterPartitionReassignments(targets).all());
       window(session.of(nodes.node(0)), clients);
-      if (seconds != null) {
-        session.record(Metric.CAPPED_REPAIR_SECONDS, seconds.join());
-      }
       volume.uncap();
     }
   }
 
-  private static double secondsToReassign(Admin admin) {
+  /** Node 0, on the capped volume, has the producers' topic, and restarts without a cold replica. */
+  private void measureBesideRepair(Session session, CloudVolume volume) throws IOException {
+    NewTopic live = topicOn(name(), load.partitions, List.of(0));
+    var cold = new Filling("cold", 1, REPAIRED_BYTES / kind.slowdown(), 32, SIZES.meanBytes());
+    try (var nodes = threeNodes(session, volume);
+        var admin = Admin.create(Endpoint.of(nodes.node(1)).settings());
+        var clients = clients(session.of(nodes.node(1)), live)) {
+      clients.prime();
+      fill(session.of(nodes.node(1)), admin, cold, List.of(1, 0));
+      nodes.node(0).stop();
+      BrokerProcess.removeFolder(nodes.node(0).folder().resolve("data/cold-0"));
+      BrokerProcess.writeBackDirtyPages(volume.folder());
+      volume.cap(load.caps());
+      nodes.restart(0);
+      var seconds = CompletableFuture.supplyAsync(() -> secondsUntilInSync(admin));
+      window(session.of(nodes.node(0)), clients);
+      session.record(Metric.CAPPED_REPAIR_SECONDS, seconds.join());
+      volume.uncap();
+    }
+  }
+
+  private static ThreeNodes threeNodes(Session session, CloudVolume volume) throws IOException {
+    return ThreeNodes.start(
+        session.contestant(), id -> id == 0 ? volume.folder() : session.data(), List.of());
+  }
+
+  private static void fill(Session leader, Admin admin, Filling cold, List<Integer> replicas)
+      throws IOException {
+    NewTopic created =
+        topicOn(cold.topic(), cold.partitions(), replicas)
+            .configs(Map.of("min.insync.replicas", Integer.toString(replicas.size())));
+    var id = join(admin.createTopics(List.of(created)).topicId(cold.topic()));
+    cold.into(
+        leader.broker(),
+        leader.data(),
+        new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits()));
+  }
+
+  private static double secondsUntilInSync(Admin admin) {
     long startNanos = System.nanoTime();
-    while (!join(admin.listPartitionReassignments().reassignments()).isEmpty()) {
+    while (join(admin.describeTopics(List.of("cold")).allTopicNames()).values().stream()
+        .anyMatch(it -> it.partitions().getFirst().isr().size() < 2)) {
+      if (System.nanoTime() - startNanos > Duration.ofMinutes(10).toNanos()) {
+        throw new IllegalStateException("The wiped replica is not rebuilt");
+      }
       LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
     }
     return (System.nanoTime() - startNanos) / 1e9;

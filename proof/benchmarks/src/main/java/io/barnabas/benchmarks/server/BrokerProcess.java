@@ -153,7 +153,8 @@ public final class BrokerProcess implements AutoCloseable {
     removeFolder(folder);
   }
 
-  private void stop() {
+  /** Shuts it down cleanly, and keeps its folder. */
+  public void stop() {
     process.destroy();
     try {
       if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {

@@ -1,5 +1,6 @@
 package io.barnabas.simulator.cost;
 
+import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest;
@@ -18,10 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
-import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
-import io.barnabas.protocol.message.AlterPartitionReassignmentsResponse;
-import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
-import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,6 +42,7 @@ final class CostRun {
 
   private final Row row;
   private final SimulatedWorld world;
+  private final DefaultCluster nodes;
   private final Guest.Venue cluster;
   private final Patience patience;
 
@@ -57,7 +55,8 @@ final class CostRun {
     this.row = row;
     keys = new SeededRandomness(~seed);
     world = new SimulatedWorld(seed, DELAYS);
-    cluster = DefaultCluster.start(world, row.nodes(), row.shards(), row.device().capsDuringWarmUp());
+    nodes = DefaultCluster.start(world, row.nodes(), row.shards(), row.device().capsDuringWarmUp());
+    cluster = nodes.venue();
     patience = new Patience(world, cluster.watch(), PATIENCE_MS * 1_000_000L);
   }
 
@@ -78,10 +77,10 @@ final class CostRun {
       cluster.brokers().forEach(volume -> volume.evictPages(true));
       replay.start(topic);
     }
-    long coldBefore = coldBytes();
     if (cold != null) {
-      reassign(cold, topic.partition(0).replicas());
+      wipeFollower(cold.partition(0));
     }
+    long coldBefore = coldBytes();
     Counts before = meter.read();
     long consumedBefore = live.records();
     latenciesNs = LongStream.builder();
@@ -92,7 +91,7 @@ final class CostRun {
         live.records() - consumedBefore,
         cold == null
             ? replay.records()
-            : (coldBytes() - coldBefore) / (row.nodes() - 1) / SteadyProducer.RECORD_BYTES,
+            : (coldBytes() - coldBefore) / SteadyProducer.RECORD_BYTES,
         meter.read().since(before));
   }
 
@@ -105,9 +104,9 @@ final class CostRun {
   }
 
   private TopicView filledPartition() {
-    TopicView cold = createTopic(COLD_TOPIC, 1, 1);
+    TopicView cold = createTopic(COLD_TOPIC, 1, 2);
     SteadyProducer producer = producerTo(cold, _ -> {});
-    while (coldBytes() < COLD_BYTES) {
+    while (coldBytes() < 2 * COLD_BYTES) {
       IntStream.range(0, 1_000).forEach(_ -> producer.prime());
       patience.require(producer::isIdle, "A partition takes no record");
     }
@@ -123,15 +122,16 @@ final class CostRun {
         .sum();
   }
 
-  private void reassign(TopicView topic, List<Integer> replicas) {
-    var moved =
-        new ReassignableTopic()
-            .name(topic.name())
-            .partitions(List.of(new ReassignablePartition().replicas(replicas)));
-    var request = new AlterPartitionReassignmentsRequest().topics(List.of(moved));
-    await(
-        ClientProcess.start(cluster),
-        it -> it.brokers().askAny(request, AlterPartitionReassignmentsResponse.class));
+  /** Returns when the follower has begun to copy the partition again. */
+  private void wipeFollower(PartitionView partition) {
+    long wholeBytes = coldBytes();
+    nodes.wipe(partition.replicas().getLast(), COLD_TOPIC + "-0");
+    for (int second = 0; coldBytes() >= wholeBytes || coldBytes() < wholeBytes * 0.51; second++) {
+      if (second > 100) {
+        throw new Violation("A wiped replica is not rebuilt");
+      }
+      run(1);
+    }
   }
 
   private TopicView createTopic(String name, int partitions, int replicas) {

@@ -40,7 +40,7 @@ enum Load {
     NOTHING,
     /** A second consumer reads the topic from its start, and from the device. */
     REPLAY,
-    /** The other nodes copy a partition that is below {@code min.insync.replicas}. */
+    /** A wiped replica is rebuilt, while its partition is below {@code min.insync.replicas}. */
     REPAIR
   }
 }
