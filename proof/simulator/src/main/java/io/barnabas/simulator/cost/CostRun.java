@@ -4,6 +4,7 @@ import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.simulated.Delays;
@@ -63,8 +64,12 @@ final class CostRun {
   Cost measure() {
     separateNodes();
     Meter meter = new Meter(cluster);
-    TopicView topic = createTopic(TOPIC, row.partitions(), row.nodes());
     TopicView cold = row.load().beside() == Load.Beside.REPAIR ? filledPartition() : null;
+    TopicView topic =
+        create(
+            cold == null
+                ? spread(TOPIC, row.partitions(), row.nodes())
+                : onlyOn(cold.partition(0).replicas().getLast()));
     List<SteadyProducer> producers = primedProducers(topic);
     TopicConsumer live = new TopicConsumer(ClientProcess.start(cluster), cluster.watch());
     TopicConsumer replay = new TopicConsumer(ClientProcess.start(cluster), cluster.watch());
@@ -104,7 +109,7 @@ final class CostRun {
   }
 
   private TopicView filledPartition() {
-    TopicView cold = createTopic(COLD_TOPIC, 1, 2);
+    TopicView cold = create(spread(COLD_TOPIC, 1, 2));
     SteadyProducer producer = producerTo(cold, _ -> {});
     while (coldBytes() < 2 * COLD_BYTES) {
       IntStream.range(0, 1_000).forEach(_ -> producer.prime());
@@ -134,10 +139,19 @@ final class CostRun {
     }
   }
 
-  private TopicView createTopic(String name, int partitions, int replicas) {
-    CreatableTopic topic =
-        new CreatableTopic()
-.name(name).numPartitions(partitions).replicationFactor((short) replicas);
+  private static CreatableTopic spread(String name, int partitions, int replicas) {
+    return new CreatableTopic().name(name).numPartitions(partitions).replicationFactor((short) replicas);
+  }
+
+  private CreatableTopic onlyOn(int node) {
+    return spread(TOPIC, -1, -1)
+        .assignments(
+            IntStream.range(0, row.partitions())
+                .mapToObj(it -> new CreatableReplicaAssignment().partitionIndex(it).brokerIds(List.of(node)))
+                .toList());
+  }
+
+  private TopicView create(CreatableTopic topic) {
     CreateTopicsRequest request =
         new CreateTopicsRequest().topics(List.of(topic)).timeoutMs(PATIENCE_MS);
     ClientProcess admin = ClientProcess.start(cluster);
@@ -146,7 +160,7 @@ final class CostRun {
     if (response.topics().getFirst().errorCode() != ErrorCode.NONE.code()) {
       throw new Violation("The topic was not created: " + response);
     }
-    return await(admin, it -> it.topics().topic(name, PATIENCE_MS));
+    return await(admin, it -> it.topics().topic(topic.name(), PATIENCE_MS));
   }
 
   private <T> T await(ClientProcess client, Function<ClientProcess, CompletionStage<T>> call) {
