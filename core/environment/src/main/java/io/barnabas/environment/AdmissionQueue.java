@@ -207,7 +207,8 @@ final class AdmissionQueue<T> {
     if (isSlow && peak > 0) {
       // Appends that bypass the journal keep the device busy between two turns.
       // A flush has several requests at the device, and skips the queue if it is late.
-      boolean isOneEnough = isNeededByAppends || (hasWaiting(DiskUse.FLUSH) && !hasWaiting(DiskUse.COLD_READ));
+      boolean isOneEnough =
+          isNeededByAppends || (hasWaiting(DiskUse.FLUSH) && !hasWaiting(DiskUse.COLD_READ));
       int minDepth = isOneEnough && !hasWaiting(DiskUse.WRITE_BACK) ? 1 : MIN_DEPTH;
       depth = Math.max(minDepth, Math.min(depth, 2 * peak) / 2);
       changedNs = nowNs;

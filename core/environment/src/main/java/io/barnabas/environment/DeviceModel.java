@@ -36,7 +36,10 @@ final class DeviceModel {
   private long busyUntilNs;
 
   private double restingNs = FIRST_RESTING_NS;
-  private long floorNs = Long.MAX_VALUE;
+
+  /** No recent commit was faster. A device that is never at rest shows its latency only here. */
+  private long floorNs;
+
   private double recentBytes;
   private double recentRequests;
   private double lastBytes;
@@ -109,7 +112,6 @@ final class DeviceModel {
     if (wasAtRest && bytes <= DiskMeter.REQUEST_BYTES) {
       restingNs += (Math.min((double) latencyNs, 2 * restingNs + NOISE_NS) - restingNs) / 8;
     }
-    // A broker that starts under load may never see its device at rest.
     floorNs = Math.min(floorNs, tookNs);
     if (bytes <= DiskMeter.MAX_PIECE_BYTES) {
       current.fastestNs = Math.min(current.fastestNs, tookNs);
@@ -144,7 +146,7 @@ final class DeviceModel {
     if (ended.commits >= 2 * MIN_COMMITS) {
       restingNs = Math.min(restingNs, (double) ended.commitNs / ended.commits);
     }
-    // If even these commits were slow, the device's own latency has risen.
+    // If even these commits were slow, less background work would not make them faster.
     if (ended.commitsAlone >= MIN_COMMITS) {
       floorNs = ended.fastestNs;
     } else if (ended.commitsBesideMinimum >= 2 * MIN_COMMITS) {

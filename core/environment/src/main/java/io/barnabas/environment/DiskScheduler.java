@@ -42,6 +42,7 @@ public final class DiskScheduler {
   private volatile boolean isSlow;
   private volatile int partsWritingOnce;
   private volatile boolean isBacklogTooLong;
+  private volatile boolean areReadsWaiting;
 
   /**
    * @param exclusive runs a task within the call, and never two at once
@@ -70,6 +71,7 @@ public final class DiskScheduler {
           backlog.advance(nowNs, queue.hasWaiting(DiskUse.WRITE_BACK));
           partsWritingOnce = backlog.partsWritingOnce();
           isBacklogTooLong = backlog.isTooLong();
+          areReadsWaiting = queue.hasWaiting(DiskUse.COLD_READ);
           queue.noteNeededByAppends(writesOnce() || isUrgent(nowNs));
           if (device.advance(nowNs, writesOnce())) {
             pieceBytes = device.pieceBytes();
@@ -106,6 +108,10 @@ public final class DiskScheduler {
   /** Whether journaled appends should wait for the write-back. */
   public boolean isBacklogTooLong() {
     return isBacklogTooLong;
+  }
+
+  public boolean areReadsWaiting() {
+    return areReadsWaiting;
   }
 
   /** Whether commits have lately had to queue at a device that moves few bytes. */
@@ -249,7 +255,8 @@ public final class DiskScheduler {
       CompletableFuture<T> result = new CompletableFuture<>();
       Stages.runAfter(started, () -> start(work, result));
       dispatch(
-          shard, use.weight == 0 ? unused -> admitted.add(this) : nowNs -> queue.add(use, this, nowNs));
+          shard,
+          use.weight == 0 ? unused -> admitted.add(this) : nowNs -> queue.add(use, this, nowNs));
       retryLater();
       return result;
     }

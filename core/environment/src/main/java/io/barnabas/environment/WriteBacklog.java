@@ -14,7 +14,9 @@ final class WriteBacklog {
   /** Longer than a producer or another replica usually pauses. */
   private static final long REVIEW_NS = 3_000_000_000L;
 
-  /** How often logs that gain by writing once try the journal, since the device may have changed. */
+  /**
+   * How often logs that gain by writing once try the journal, since the device may have changed.
+   */
   private static final long RETURN_NS = 20 * REVIEW_NS;
 
   /** Logs write twice for one review after a loss, and twice as long after each further loss. */

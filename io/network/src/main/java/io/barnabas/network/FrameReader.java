@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the frames in what a connection reads: a length of four bytes, then that many bytes. Frames
  * are handed out where they were read. A frame that does not fit moves to larger memory, which
- * grows with what has arrived of it or of the frame before, never with what the length claims. A frame that is too long for direct
- * memory passes through it to a {@link LargeFrame}. One shard.
+ * grows with what has arrived of it or of the frame before, never with what the length claims. A
+ * frame that is too long for direct memory passes through it to a {@link LargeFrame}. One shard.
  *
  * <p>The order of calls is: {@link #target}, the socket is read into it, {@link #nextFrame} until
  * there is none, and {@link #releaseUnused}.
@@ -185,7 +185,8 @@ final class FrameReader {
       return next;
     }
     // A frame that will move to the heap gains nothing from a head start.
-    int seen = from.getInt(parsed) > heap.maxDirectBytes ? arrived : Math.max(arrived, lastFrameBytes);
+    int seen =
+        from.getInt(parsed) > heap.maxDirectBytes ? arrived : Math.max(arrived, lastFrameBytes);
     long grown = Math.max((long) seen * GROWTH, arrived + next);
     long wanted = Math.max((long) LENGTH_BYTES + from.getInt(parsed), arrived + next);
     // The last step starts from a quarter, so old and new memory come to 1.25 frames.

@@ -61,7 +61,11 @@ public final class BypassWriter implements LogWriter {
     this.memory = journaled.memory();
     this.syncs = flusher.syncs();
     this.choice =
-        new BypassChoice(flusher.state().shard(), syncs.scheduler(), flusher.state().identity().topicPartition().hashCode(), journaled.bypassBytes());
+        new BypassChoice(
+            flusher.state().shard(),
+            syncs.scheduler(),
+            flusher.state().identity().topicPartition().hashCode(),
+            journaled.bypassBytes());
   }
 
   boolean takes(WriteStep.Group group) {
@@ -126,7 +130,9 @@ public final class BypassWriter implements LogWriter {
    * Other readers wait for the sync anyway, and get a large group from the page cache.
    */
   private CompletionStage<Void> copyToTail(WriteStep.Group group) {
-    if (!group.segment().isTailWatched() && group.sizeBytes() >= journaled.bypassBytes() && !isClosed) {
+    if (!group.segment().isTailWatched()
+        && group.sizeBytes() >= journaled.bypassBytes()
+        && !isClosed) {
       isWaiting = false;
       group.segment().dropTail();
       return Stages.done();

@@ -232,7 +232,9 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
     }
   }
 
-  /** Node 0, on the capped volume, has the producers' topic, and restarts without a cold replica. */
+  /**
+   * Node 0, on the capped volume, has the producers' topic, and restarts without a cold replica.
+   */
   private void measureBesideRepair(Session session, CloudVolume volume) throws IOException {
     NewTopic live = topicOn(name(), load.partitions, List.of(0));
     var cold = new Filling("cold", 1, REPAIRED_BYTES / kind.slowdown(), 32, SIZES.meanBytes());
@@ -366,7 +368,9 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
     if (!load.isFlood()) {
       session.record(load.metric("_P50"), load.metric("_P99"), outcome.endToEndNanos());
     }
-    if (load == Load.CAPPED_COMPACTION || load == Load.CAPPED_BACKUP || load == Load.CAPPED_REPLAY) {
+    if (load == Load.CAPPED_COMPACTION
+        || load == Load.CAPPED_BACKUP
+        || load == Load.CAPPED_REPLAY) {
       session.record(
           load.metric("_READ"), (after.readBytes() - before.readBytes()) / seconds / 1e6);
     }

@@ -87,7 +87,9 @@ record FullSpeedRow(String name, List<Load> loads) implements Row {
           load == Load.FULL_SPEED_TOOL
               ? runTool(session, cluster, load.title())
               : run(cluster, generator, bytes, session.windows().measured());
-      session.profiler().end(session.broker().pid(), session.contestant().title() + " " + load.title());
+      session
+          .profiler()
+          .end(session.broker().pid(), session.contestant().title() + " " + load.title());
       Metric rate = load.metric("");
       session.record(rate, window.perSecond() / (rate.isInMegabytes() ? 1e6 : batch.sizeInBytes()));
       session.record(load.metric("_CPU"), window.brokerCpuSeconds() * 1e9 / window.count());

@@ -49,7 +49,10 @@ record PerfToolsRow() implements Row {
   /** Returns the MB/s at which the tool has produced {@link #BYTES}. */
   static double produce(Session session, String topic) throws IOException {
     return run(
-        session, "ProducerPerformance --throughput -1 --record-size " + RECORD_BYTES, topic, PRODUCED);
+        session,
+        "ProducerPerformance --throughput -1 --record-size " + RECORD_BYTES,
+        topic,
+        PRODUCED);
   }
 
   private static double run(Session session, String tool, String topic, Pattern rate)

@@ -37,7 +37,8 @@ public final class DefaultCluster {
 
   /** Restarts a node without the folder of one partition. */
   public void wipe(int nodeId, String partition) {
-    ClusterNode node = cluster.nodes().stream().filter(it -> it.id() == nodeId).findAny().orElseThrow();
+    ClusterNode node =
+        cluster.nodes().stream().filter(it -> it.id() == nodeId).findAny().orElseThrow();
     node.restartInOrder(
         () -> {
           DiskCopy rest = DiskCopy.of(node.volume(), ClusterNode.ROOT);

@@ -18,12 +18,11 @@ import io.barnabas.simulator.cluster.Guest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongConsumer;
-import java.util.stream.IntStream;
-
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Measures one row: two producers and a consumer, as in the benchmarks on capped volumes. */
@@ -94,9 +93,7 @@ final class CostRun {
         row,
         latenciesNs.build(),
         live.records() - consumedBefore,
-        cold == null
-            ? replay.records()
-            : (coldBytes() - coldBefore) / SteadyProducer.RECORD_BYTES,
+        cold == null ? replay.records() : (coldBytes() - coldBefore) / SteadyProducer.RECORD_BYTES,
         meter.read().since(before));
   }
 
@@ -140,14 +137,21 @@ final class CostRun {
   }
 
   private static CreatableTopic spread(String name, int partitions, int replicas) {
-    return new CreatableTopic().name(name).numPartitions(partitions).replicationFactor((short) replicas);
+    return new CreatableTopic()
+        .name(name)
+        .numPartitions(partitions)
+        .replicationFactor((short) replicas);
   }
 
   private CreatableTopic onlyOn(int node) {
     return spread(TOPIC, -1, -1)
         .assignments(
             IntStream.range(0, row.partitions())
-                .mapToObj(it -> new CreatableReplicaAssignment().partitionIndex(it).brokerIds(List.of(node)))
+                .mapToObj(
+                    it ->
+                        new CreatableReplicaAssignment()
+                            .partitionIndex(it)
+                            .brokerIds(List.of(node)))
                 .toList());
   }
 

@@ -1,25 +1,25 @@
 package io.barnabas.simulator.cost;
 
 import static io.barnabas.simulator.cost.Device.FALLING;
+import static io.barnabas.simulator.cost.Device.FEWEST_REQUESTS;
 import static io.barnabas.simulator.cost.Device.FEW_REQUESTS;
 import static io.barnabas.simulator.cost.Device.GP3;
 import static io.barnabas.simulator.cost.Device.NVME;
+import static io.barnabas.simulator.cost.Device.RISING;
+import static io.barnabas.simulator.cost.Device.SLOWING;
 import static io.barnabas.simulator.cost.Device.SLOW_SYNC;
 import static io.barnabas.simulator.cost.Device.SMALL;
 import static io.barnabas.simulator.cost.Device.STALLING;
 import static io.barnabas.simulator.cost.Load.ABOVE;
 import static io.barnabas.simulator.cost.Load.ABOVE_WITH_REPLAY;
-import static io.barnabas.simulator.cost.Load.THIRD;
-import static io.barnabas.simulator.cost.Load.THREE_QUARTERS_WITH_REPAIR;
 import static io.barnabas.simulator.cost.Load.FIFTIETH;
 import static io.barnabas.simulator.cost.Load.TENTH;
-import static io.barnabas.simulator.cost.Load.TWENTY_FIFTH;
-import static io.barnabas.simulator.cost.Load.TWO_THIRDS;
-import static io.barnabas.simulator.cost.Load.TWO_FIFTHS_WITH_REPLAY;
-import static io.barnabas.simulator.cost.Device.SLOWING;
-import static io.barnabas.simulator.cost.Device.RISING;
-import static io.barnabas.simulator.cost.Device.FEWEST_REQUESTS;
+import static io.barnabas.simulator.cost.Load.THIRD;
 import static io.barnabas.simulator.cost.Load.THIRD_WITH_REPLAY;
+import static io.barnabas.simulator.cost.Load.THREE_QUARTERS_WITH_REPAIR;
+import static io.barnabas.simulator.cost.Load.TWENTY_FIFTH;
+import static io.barnabas.simulator.cost.Load.TWO_FIFTHS_WITH_REPLAY;
+import static io.barnabas.simulator.cost.Load.TWO_THIRDS;
 
 import java.util.List;
 import java.util.Locale;
@@ -44,6 +44,7 @@ final class CostTable {
           new Row(GP3, 1, 3, 48, THIRD, 4, 8),
           new Row(GP3, 1, 3, 48, ABOVE, 6, 6),
           new Row(GP3, 1, 3, 48, THIRD_WITH_REPLAY, 10, 5),
+          new Row(GP3, 1, 3, 48, TWO_FIFTHS_WITH_REPLAY, 10, 8),
           new Row(GP3, 1, 3, 1_000, THIRD, 4, 7),
           new Row(GP3, 1, 3, 2_000, THIRD, 10, 10),
           new Row(GP3, 3, 15, 48, THIRD, 4, 4),
@@ -56,14 +57,13 @@ final class CostTable {
           new Row(SLOWING, 1, 3, 48, FIFTIETH, 5, 20),
           new Row(SLOWING, 1, 3, 48, TENTH, 2, 10),
           new Row(SMALL, 1, 3, 48, THIRD, 30, 20),
-          new Row(SMALL, 1, 3, 48, TWO_FIFTHS_WITH_REPLAY, 30, 20),
           new Row(SMALL, 1, 3, 48, TWO_THIRDS, 30, 80),
           new Row(SMALL, 1, 3, 48, ABOVE, 20, 20),
           new Row(SMALL, 1, 3, 48, ABOVE_WITH_REPLAY, 30, 20),
           new Row(SMALL, 3, 3, 48, ABOVE, 15, 15),
-          new Row(SMALL, 3, 3, 48, THREE_QUARTERS_WITH_REPAIR, 20, 12),
+          new Row(SMALL, 3, 3, 48, THREE_QUARTERS_WITH_REPAIR, 10, 20),
           new Row(FALLING, 1, 3, 48, THIRD, 4, 15),
-          new Row(RISING, 1, 3, 48, THIRD, 30, 240),
+          new Row(RISING, 1, 3, 48, THIRD, 45, 180),
           new Row(STALLING, 3, 3, 48, THIRD, 4, 4));
 
   static final String HEADER =
