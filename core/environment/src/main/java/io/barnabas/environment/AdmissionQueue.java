@@ -90,10 +90,6 @@ final class AdmissionQueue<T> {
       return use.canWait() && use != DiskUse.SCRUB && restFromNs - busyFromNs > BEHIND_NS;
     }
 
-    DiskUse rank() {
-      return isBehind() ? DiskUse.COLD_READ : use;
-    }
-
     boolean rests(long nowNs) {
       return nowNs - restFromNs < restNs && !isBehind();
     }
@@ -130,7 +126,7 @@ final class AdmissionQueue<T> {
     Line<T> next = null;
     for (Line<T> line : lines.values()) {
       if (!line.waiting.isEmpty()
-          && !(isNeededByAppends && line.rests(nowNs))
+          && !(mustGiveWay(line, nowNs) && line.rests(nowNs))
           && (next == null || line.usedNs < next.usedNs)) {
         next = line;
       }
@@ -141,11 +137,17 @@ final class AdmissionQueue<T> {
     }
     T turn = next.waiting.removeFirst();
     virtualNs = Math.max(virtualNs, next.usedNs);
-    next.usedNs += DEPOSIT_NS / next.rank().weight;
+    next.usedNs += DEPOSIT_NS / next.use.weight;
     next.restAfter(DEPOSIT_NS, nowNs);
     running.put(turn, new Running<>(next, nowNs));
     peak = Math.max(peak, running.size());
     return turn;
+  }
+
+  /** Unlike other housekeeping, the scrub frees no space, so it also gives way to readers. */
+  private boolean mustGiveWay(Line<T> line, long nowNs) {
+    Line<T> reads = line.use == DiskUse.SCRUB ? lines.get(DiskUse.COLD_READ) : null;
+    return isNeededByAppends || (reads != null && nowNs - reads.restFromNs < IDLE_NS);
   }
 
   boolean hasWaiting(DiskUse use) {
@@ -184,7 +186,7 @@ final class AdmissionQueue<T> {
     Running<T> ended = running.remove(turn);
     if (ended != null) {
       ended.line().restAfter(nowNs - ended.startNs(), nowNs);
-      ended.line().usedNs += (nowNs - ended.startNs() - DEPOSIT_NS) / ended.line().rank().weight;
+      ended.line().usedNs += (nowNs - ended.startNs() - DEPOSIT_NS) / ended.line().use.weight;
     }
   }
 

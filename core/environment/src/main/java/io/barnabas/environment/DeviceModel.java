@@ -1,6 +1,7 @@
 package io.barnabas.environment;
 
 import java.util.EnumMap;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 
 /**
@@ -66,12 +67,24 @@ final class DeviceModel {
     long commitNs;
     int commits;
     int queuedCommits;
-    int commitsAlone;
-    int commitsBesideMinimum;
-    long fastestNs = Long.MAX_VALUE;
+
+    // The durations of commits of at most one piece, by the work that ran beside them.
+    final LongSummaryStatistics alone = new LongSummaryStatistics();
+    final LongSummaryStatistics beside = new LongSummaryStatistics();
+    final LongSummaryStatistics besideMinimum = new LongSummaryStatistics();
 
     Interval(long startNs) {
       this.startNs = startNs;
+    }
+
+    /** A latency that less background work would not lower, or 0 if the commits show none. */
+    long floorNs() {
+      // At a cap, other work would have delayed the commits beside it.
+      if (Math.min(alone.getCount(), beside.getCount()) >= MIN_COMMITS / 2
+          && beside.getAverage() < 1.1 * alone.getAverage()) {
+        return Math.min(alone.getMin(), beside.getMin());
+      }
+      return besideMinimum.getCount() >= 2 * MIN_COMMITS ? besideMinimum.getMin() / 2 : 0;
     }
   }
 
@@ -114,9 +127,10 @@ final class DeviceModel {
     }
     floorNs = Math.min(floorNs, tookNs);
     if (bytes <= DiskMeter.MAX_PIECE_BYTES) {
-      current.fastestNs = Math.min(current.fastestNs, tookNs);
-      current.commitsAlone += nowNs - busyUntilNs >= tookNs ? 1 : 0;
-      current.commitsBesideMinimum += isBesideMinimum ? 1 : 0;
+      (nowNs - busyUntilNs >= tookNs ? current.alone : current.beside).accept(tookNs);
+      if (isBesideMinimum) {
+        current.besideMinimum.accept(tookNs);
+      }
     }
     restingNs = Math.max((double) floorNs, Math.min(restingNs, 3.0 * latencyNs));
     noteBusy(nowNs - tookNs, nowNs);
@@ -146,12 +160,7 @@ final class DeviceModel {
     if (ended.commits >= 2 * MIN_COMMITS) {
       restingNs = Math.min(restingNs, (double) ended.commitNs / ended.commits);
     }
-    // If even these commits were slow, less background work would not make them faster.
-    if (ended.commitsAlone >= MIN_COMMITS) {
-      floorNs = ended.fastestNs;
-    } else if (ended.commitsBesideMinimum >= 2 * MIN_COMMITS) {
-      floorNs = Math.max(floorNs, ended.fastestNs / 2);
-    }
+    floorNs = Math.max(floorNs, ended.floorNs());
     double seconds = lengthNs / SECOND_NS;
     double recent = Math.min(1, lengthNs / RECENT_NS);
     lastBytes = ended.bytes / seconds;

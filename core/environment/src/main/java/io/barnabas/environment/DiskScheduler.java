@@ -42,7 +42,6 @@ public final class DiskScheduler {
   private volatile boolean isSlow;
   private volatile int partsWritingOnce;
   private volatile boolean isBacklogTooLong;
-  private volatile boolean areReadsWaiting;
 
   /**
    * @param exclusive runs a task within the call, and never two at once
@@ -71,7 +70,6 @@ public final class DiskScheduler {
           backlog.advance(nowNs, queue.hasWaiting(DiskUse.WRITE_BACK));
           partsWritingOnce = backlog.partsWritingOnce();
           isBacklogTooLong = backlog.isTooLong();
-          areReadsWaiting = queue.hasWaiting(DiskUse.COLD_READ);
           queue.noteNeededByAppends(writesOnce() || isUrgent(nowNs));
           if (device.advance(nowNs, writesOnce())) {
             pieceBytes = device.pieceBytes();
@@ -108,10 +106,6 @@ public final class DiskScheduler {
   /** Whether journaled appends should wait for the write-back. */
   public boolean isBacklogTooLong() {
     return isBacklogTooLong;
-  }
-
-  public boolean areReadsWaiting() {
-    return areReadsWaiting;
   }
 
   /** Whether commits have lately had to queue at a device that moves few bytes. */

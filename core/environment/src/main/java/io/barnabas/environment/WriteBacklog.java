@@ -128,7 +128,6 @@ final class WriteBacklog {
     if (partsWritingOnce > 0) {
       // One period and a margin, so that the return ends before producers have to wait.
       boolean isFull = previous != null && now.needed() > NEARLY * NEARLY * now.full();
-      rateToBeat = isFull ? Math.min(now.full() / 2, now.produced()) : rateToBeat;
       change(isFull ? PARTS : partsWritingOnce - 1);
       return;
     }

@@ -13,6 +13,8 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks what every volume does alike. */
 public abstract class VolumeContract {
@@ -62,14 +64,15 @@ public abstract class VolumeContract {
     }
   }
 
-  @Test
-  void buffersOfEverySizeAndKindAreWrittenInOrder() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {2, 5, 100})
+  void buffersOfEverySizeAndKindAreWrittenInOrder(int heapEvery) throws IOException {
     int[] sizes = {0, 1, 700_000, 3, 262_144, 40_000, 262_143, 2};
     ByteBuffer[] sources = new ByteBuffer[sizes.length * 2];
     ByteBuffer expected = ByteBuffer.allocate(4_000_000);
     for (int i = 0; i < sources.length; i++) {
       int size = sizes[i / 2];
-      sources[i] = i % 2 == 0 ? ByteBuffer.allocate(size) : ByteBuffer.allocateDirect(size);
+      sources[i] = i % heapEvery == 0 ? ByteBuffer.allocate(size) : ByteBuffer.allocateDirect(size);
       for (int at = 0; at < size; at++) {
         sources[i].put(at, (byte) (i * 31 + at));
       }

@@ -20,6 +20,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Producers on a simulated cloud volume. Its caps are low, so that the logs stay small. */
 @Tag("slow")
@@ -133,7 +135,66 @@ class CappedDiskTest {
     bytesPerSecondOver(15);
 
     assertThat(load().shortage()).isEqualTo(DiskLoad.Shortage.NONE);
-    assertThat(fixture.shard().disk().scheduler(fixture.shard().clock()).writesOnce()).isFalse();
+    assertThat(writesOnce()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 30})
+  void aRisingLatencyIsNoLimit(int latencyMs) {
+    caps = new DiskCaps(500 * CAP, 50_000, 1_000_000);
+    start(1, 48, 1, 100);
+    bytesPerSecondOver(3);
+    fixture.volume.cap(new DiskCaps(500 * CAP, 50_000, latencyMs * 1_000_000L));
+    bytesPerSecondOver(20);
+
+    assertThat(load().shortage()).isEqualTo(DiskLoad.Shortage.NONE);
+    assertThat(writesOnce()).isFalse();
+  }
+
+  @Test
+  void aFullDeviceNeverHasAllLogsWriteTwiceAgain() {
+    start(1, 16, 8, 0);
+    bytesPerSecondOver(25);
+
+    for (int second = 0; second < 150; second++) {
+      assertThat(writesOnce()).isTrue();
+      bytesPerSecondOver(1);
+    }
+  }
+
+  @Test
+  void logsReturnToTheJournalWhenTheDeviceHasRecoveredUnderASteadyLoad() {
+    start(1, 8, 8, 400);
+    bytesPerSecondOver(30);
+    assertThat(writesOnce()).isTrue();
+
+    fixture.volume.cap(new DiskCaps(4 * CAP, 3_000, 1_000_000));
+    bytesPerSecondOver(80);
+
+    assertThat(writesOnce()).isFalse();
+  }
+
+  @Test
+  void writingOnceIsLeftWithinSecondsIfItIsSlower() {
+    start(1, 8, 8, 0);
+    assertThat(fixture.world.runUntil(this::writesOnce, 30 * SECOND_NS)).isTrue();
+    bytesPerSecondOver(15);
+
+    fixture.volume.cap(new DiskCaps(CAP, 12, 1_000_000));
+
+    assertThat(fixture.world.runUntil(() -> !writesOnce(), 7 * SECOND_NS)).isTrue();
+  }
+
+  @Test
+  void theEndsOfThinPartitionsAreWrittenBackBeforeTheKernelWouldDoSo() {
+    start(1, 20, 1, 600_000);
+    bytesPerSecondOver(15);
+
+    assertThat(bytesOf(DiskUse.WRITE_BACK)).isGreaterThan(20.0 * RECORD_BYTES);
+  }
+
+  private boolean writesOnce() {
+    return fixture.shard().disk().scheduler(fixture.shard().clock()).writesOnce();
   }
 
   @Test

@@ -11,8 +11,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FrameReaderTest {
@@ -99,6 +101,22 @@ class FrameReaderTest {
     }
     assertThat(received).hasSize(1);
     lent.forEach(FrameMemory::release);
+  }
+
+  @Test
+  void aFrameLikeTheLastGetsItsMemoryInOneStep() throws InvalidFrameException {
+    int sizeBytes = 1_000_000;
+    for (int frame = 0; frame < 2; frame++) {
+      Set<Long> steps = new HashSet<>();
+      ByteBuffer wire = onTheWire(List.of(new byte[sizeBytes]));
+      while (wire.hasRemaining()) {
+        arrive(wire, ReadSize.MAX_BYTES);
+        steps.add(account.heldBytes());
+      }
+      lent.removeFirst().release();
+
+      assertThat(steps.size() <= 2).isEqualTo(frame > 0);
+    }
   }
 
   @Test

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Commits beside endless background work, on a simulated gp3 volume. */
 class DiskSchedulerTest {
@@ -97,6 +99,36 @@ class DiskSchedulerTest {
       assertThat(shareOf(DiskUse.UPLOAD) / factor).isBetween(0.9, 1.1);
       assertThat(scheduler.load().shortage()).isEqualTo(DiskLoad.Shortage.NONE);
     }
+  }
+
+  @Test
+  void aReplayGetsNearlyAllThatIsReadBesideTheScrub() {
+    commitForEver();
+    flood(DiskUse.COLD_READ);
+    flood(DiskUse.SCRUB);
+    world.runFor(60_000 * MS_NS);
+
+    assertThat(shareOf(DiskUse.SCRUB)).isBetween(0.001, shareOf(DiskUse.COLD_READ) / 20);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UPLOAD", "COMPACTION", "MOVE"})
+  void housekeepingThatFallsBehindStopsResting(DiskUse use) {
+    Shard shard = shards.getFirst();
+    commitForEver();
+    Stages.watch(
+        Stages.repeat(
+            shard,
+            () ->
+                Stages.after(shard, 100)
+                    .thenRun(scheduler::noteUrgentRebuild)
+                    .thenApply(_ -> true)));
+    flood(use);
+
+    world.runFor(25_000 * MS_NS);
+    assertThat(shareOf(use)).isLessThan(0.15);
+    world.runFor(40_000 * MS_NS);
+    assertThat(shareOf(use)).isGreaterThan(0.5);
   }
 
   private void hangAllTurns() {

@@ -2,7 +2,6 @@ package io.barnabas.log.read;
 
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
-import io.barnabas.environment.Shard;
 import io.barnabas.environment.Stages;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.integrity.ReadCheck;
@@ -47,10 +46,6 @@ final class ReadAheadCheck {
     int stepBytes = Math.min(sizeBytes, MAX_BYTES);
     if (from < sentEnd || from >= sentEnd + 2L * stepBytes || from + MIN_BYTES > read.fileBytes()) {
       return;
-    }
-    Shard shard = state.shard();
-    if (shard.disk().of(state.identity().directory()).scheduler(shard.clock()).areReadsWaiting()) {
-      return; // reads that were asked for keep the device busy
     }
     var next =
         new FileSlice(file.retain(), from, (int) Math.min(stepBytes, read.fileBytes() - from));
