@@ -37,7 +37,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Measures Kafka's clients against one broker on a stand-in for a cloud volume. */
 record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
-  private static final JsonRecords.Sizes SIZES = new JsonRecords.Sizes(2_500, 15_000);
+  static final JsonRecords.Sizes SIZES = new JsonRecords.Sizes(2_500, 15_000);
   private static final int COLD_PARTITIONS = 48;
   private static final long REPAIRED_BYTES = 1_280_000_000;
   private static final int SPARE_GIGABYTES = 10;

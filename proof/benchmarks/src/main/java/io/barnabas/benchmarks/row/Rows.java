@@ -247,6 +247,7 @@ public record Rows(int coldGigabytes, int restartGigabytes, CloudVolume.Kind vol
             SteadyRows.HALVES,
             FootprintRow.ALL,
             CappedRow.all(volumes),
+            List.<Row>of(new LongCappedRow(volumes)),
             FullSpeedRow.ALL,
             threeNodes(),
             ThreeNodesRow.parts(volumes),

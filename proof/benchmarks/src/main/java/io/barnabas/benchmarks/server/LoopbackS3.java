@@ -57,6 +57,7 @@ public final class LoopbackS3 implements AutoCloseable {
   private final Path folder;
   private final boolean keepsRecords;
   private final int port = BrokerProcess.freePort();
+  private volatile boolean isDown;
 
   /**
    * @param keepsRecords false discards uploaded records to spare the brokers' disk, for rows that
@@ -71,6 +72,11 @@ public final class LoopbackS3 implements AutoCloseable {
 
   String endpoint() {
     return "http://127.0.0.1:" + port;
+  }
+
+  /** While it is down, the store closes each connection that sends a request. */
+  public void setDown(boolean isDown) {
+    this.isDown = isDown;
   }
 
   public long requests() {
@@ -159,6 +165,9 @@ public final class LoopbackS3 implements AutoCloseable {
 
   private void serve(Connection connection) throws IOException {
     String[] request = connection.line().split(" ", -1);
+    if (isDown) {
+      throw new EOFException();
+    }
     URI target = URI.create(request[1]);
     String key = target.getPath().replaceFirst("^/" + BUCKET + "/?", "");
     Map<String, String> fields = connection.headers();
