@@ -186,56 +186,6 @@ public record Rows(int coldGigabytes, int restartGigabytes, CloudVolume.Kind vol
 
   /** These and the long ones, which want other brokers beside them, or much disk. */
   public List<Row> all() {
-    List<Row> restarts =
-        List.of(
-            new CatchUpRow(CATCH_UP_GIGABYTES * GIGABYTE),
-            new ColdRow(coldGigabytes * GIGABYTE),
-            new SearchRow(GIGABYTE),
-            new LibraryRow(),
-            new QueueRow(),
-            new RegistryRow(),
-            new HttpRow(),
-            new InterfacesRow(),
-            new ConsoleRow(),
-            new ScheduleRow(),
-            new ScheduleRow.Cleaning(),
-            new ValidationRow(),
-            new MirrorRow(coldGigabytes * GIGABYTE),
-            new IdleMirrorRow(10_000),
-            OwnBrokerRow.authorized(
-                produce(
-                    "produce-authorizer",
-                    Metric.AUTHORIZED_PRODUCE,
-                    Shape.batches(4, 5, BATCH_RECORDS))),
-            OwnBrokerRow.authorized(
-                produce("singles-authorizer", Metric.AUTHORIZED_SINGLES, Shape.batches(32, 1, 1))),
-            OwnBrokerRow.recompressed(
-                produce("recompression", Metric.RECOMPRESSION, Shape.batches(4, 5, BATCH_RECORDS))),
-            new RestartRow("restart-kill", 1000, restartGigabytes * GIGABYTE, true),
-            new RestartRow("restart-2000", 2000, 0, false),
-            new ClusterRow(),
-            new ReplicatedLatencyRow(),
-            new TieredReadRow(),
-            new TieredProduceRow(
-                produce(
-                    "tiered-produce",
-                    Metric.TIERED_PRODUCE_BEFORE,
-                    Shape.batches(4, 5, BATCH_RECORDS))),
-            new TieredReplicaRow(coldGigabytes * GIGABYTE),
-            new TieredJoinRow(coldGigabytes * GIGABYTE),
-            new CommitFailuresRow(),
-            new TieredHeapRow(),
-            new BackupCostRow(),
-            new BackupCommitRow(),
-            new BackupHeapRow(),
-            new BackupProduceRow(
-                produce(
-                    "backup-produce",
-                    Metric.BACKUP_PRODUCE_WITHOUT,
-                    Shape.batches(4, 5, BATCH_RECORDS))),
-            new RetentionRow(coldGigabytes * GIGABYTE),
-            new ThreadsRow(new Shape(64, 5, BATCH_RECORDS, 100, 64, Spread.ONE_EACH, false), LARGE),
-            new ManyPartitionsRow("partitions-20000", 2, 10_000));
     return Stream.of(
             EVERYDAY,
             SteadyRows.ONE_BROKER,
@@ -252,9 +202,61 @@ public record Rows(int coldGigabytes, int restartGigabytes, CloudVolume.Kind vol
             threeNodes(),
             ThreeNodesRow.parts(volumes),
             List.of(CLIENTS, BEYOND_MEMORY),
-            restarts)
+            featuresAndRestarts())
         .flatMap(List::stream)
         .toList();
+  }
+
+  private List<Row> featuresAndRestarts() {
+    return List.of(
+        new CatchUpRow(CATCH_UP_GIGABYTES * GIGABYTE),
+        new ColdRow(coldGigabytes * GIGABYTE),
+        new SearchRow(GIGABYTE),
+        new LibraryRow(),
+        new QueueRow(),
+        new RegistryRow(),
+        new HttpRow(),
+        new InterfacesRow(),
+        new ConsoleRow(),
+        new ScheduleRow(),
+        new ScheduleRow.Cleaning(),
+        new ValidationRow(),
+        new MirrorRow(coldGigabytes * GIGABYTE),
+        new IdleMirrorRow(10_000),
+        OwnBrokerRow.authorized(
+            produce(
+                "produce-authorizer",
+                Metric.AUTHORIZED_PRODUCE,
+                Shape.batches(4, 5, BATCH_RECORDS))),
+        OwnBrokerRow.authorized(
+            produce("singles-authorizer", Metric.AUTHORIZED_SINGLES, Shape.batches(32, 1, 1))),
+        OwnBrokerRow.recompressed(
+            produce("recompression", Metric.RECOMPRESSION, Shape.batches(4, 5, BATCH_RECORDS))),
+        new RestartRow("restart-kill", 1000, restartGigabytes * GIGABYTE, true),
+        new RestartRow("restart-2000", 2000, 0, false),
+        new ClusterRow(),
+        new ReplicatedLatencyRow(),
+        new TieredReadRow(),
+        new TieredProduceRow(
+            produce(
+                "tiered-produce",
+                Metric.TIERED_PRODUCE_BEFORE,
+                Shape.batches(4, 5, BATCH_RECORDS))),
+        new TieredReplicaRow(coldGigabytes * GIGABYTE),
+        new TieredJoinRow(coldGigabytes * GIGABYTE),
+        new CommitFailuresRow(),
+        new TieredHeapRow(),
+        new BackupCostRow(),
+        new BackupCommitRow(),
+        new BackupHeapRow(),
+        new BackupProduceRow(
+            produce(
+                "backup-produce",
+                Metric.BACKUP_PRODUCE_WITHOUT,
+                Shape.batches(4, 5, BATCH_RECORDS))),
+        new RetentionRow(coldGigabytes * GIGABYTE),
+        new ThreadsRow(new Shape(64, 5, BATCH_RECORDS, 100, 64, Spread.ONE_EACH, false), LARGE),
+        new ManyPartitionsRow("partitions-20000", 2, 10_000));
   }
 
   private static ProduceRow produce(String name, Metric throughput, Shape shape) {
