@@ -22,7 +22,7 @@ public final class Segment {
   private @Nullable VolumeFile indexFile;
   private @Nullable VolumeFile unsynced;
   private @Nullable SegmentTail tail;
-  private @Nullable IntConsumer tailWatcher;
+  private IntConsumer tailWatcher = _ -> {};
   private boolean retired;
   private int syncsUnderWay;
   private long olderThanMs = Long.MAX_VALUE;
@@ -89,29 +89,13 @@ public final class Segment {
     tail = kept;
   }
 
-  /** Frees the tail, all of which must be in the file. */
-  public void dropTail() {
-    SegmentTail dropped = tail;
-    tail = null;
-    if (dropped != null) {
-      dropped.free();
-    }
-  }
-
   /** Replaces who is told how many bytes have come into the tail, before they are written. */
   public void watchTail(IntConsumer watcher) {
     tailWatcher = watcher;
   }
 
-  /** Whether followers read the tail before it is written. */
-  public boolean isTailWatched() {
-    return tailWatcher != null;
-  }
-
   void noteInTail(int addedBytes) {
-    if (tailWatcher != null) {
-      tailWatcher.accept(addedBytes);
-    }
+    tailWatcher.accept(addedBytes);
   }
 
   /** The indexes as long as not all of them are in files. */

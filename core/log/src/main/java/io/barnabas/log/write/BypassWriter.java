@@ -125,18 +125,8 @@ public final class BypassWriter implements LogWriter {
             .thenCompose(_ -> flusher.isDurableBefore(segment) ? tails.settle() : flusher.sync());
   }
 
-  /**
-   * Copies the group into the in-memory tail, from which followers get it while it is being synced.
-   * Other readers wait for the sync anyway, and get a large group from the page cache.
-   */
+  /** Copies the group into the in-memory tail, so that tailing readers need not wait for I/O. */
   private CompletionStage<Void> copyToTail(WriteStep.Group group) {
-    if (!group.segment().isTailWatched()
-        && group.sizeBytes() >= journaled.bypassBytes()
-        && !isClosed) {
-      isWaiting = false;
-      group.segment().dropTail();
-      return Stages.done();
-    }
     CompletionStage<Void> reserved = isClosed ? closed() : memory.reserve(group.sizeBytes());
     room = reserved;
     return reserved.thenRun(

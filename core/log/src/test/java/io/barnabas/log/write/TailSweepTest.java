@@ -6,13 +6,10 @@ import io.barnabas.log.LogFixture;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.log.partition.PartitionLog;
-import io.barnabas.log.partition.UnsyncedEnd;
 import io.barnabas.log.segment.TailMemory;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class TailSweepTest {
   private static final int MEMORY_BYTES = 4 << 20;
@@ -31,22 +28,6 @@ class TailSweepTest {
       assertThat(memory.usedBytes()).isLessThan(MEMORY_BYTES / 4);
     }
 
-    log.advanceHighWatermark(log.writtenOffset());
-    assertThat(fixture.readAll(log)).isEqualTo(sent);
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aLargeBatchIsCopiedToTheTailOnlyForFollowers(boolean hasFollowers) {
-    List<String> sent = List.of("first", "x".repeat(300_000), "small", "y".repeat(300_000));
-    fixture.append(log, LogFixture.batch(sent.getFirst()));
-    fixture.await(log.flush()); // large groups bypass the journal only after a flush
-    if (hasFollowers) {
-      new UnsyncedEnd(log).watch(_ -> {});
-    }
-    sent.stream().skip(1).forEach(it -> fixture.append(log, LogFixture.batch(it)));
-
-    assertThat(memory.usedBytes() > 0).isEqualTo(hasFollowers);
     log.advanceHighWatermark(log.writtenOffset());
     assertThat(fixture.readAll(log)).isEqualTo(sent);
   }
