@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -188,9 +189,10 @@ class ClusterSettingEffectsTest {
   }
 
   private static long msUntilOutOfSync(ReplicatedTopic topic, int node) {
-    return msOf(
-        topic.cluster.world(),
-        () -> topic.cluster.await(() -> !topic.partition().isr().contains(node)));
+    SimulatedWorld world = topic.cluster.world();
+    // Looks after every event, because a repaired replica is back within milliseconds.
+    BooleanSupplier isOut = () -> !topic.partition().isr().contains(node);
+    return msOf(world, () -> assertThat(world.runUntil(isOut, 60_000 * MS_NS)).isTrue());
   }
 
   /**
