@@ -1,5 +1,7 @@
 package io.barnabas.benchmarks.row;
 
+import static io.barnabas.benchmarks.row.Tiering.join;
+
 import io.barnabas.benchmarks.client.Endpoint;
 import io.barnabas.benchmarks.client.JsonRecords;
 import io.barnabas.benchmarks.client.Replay;
@@ -32,7 +34,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 
 /** Measures Kafka's clients against one broker on a stand-in for a cloud volume. */
@@ -282,10 +283,6 @@ record CappedRow(Load load, CloudVolume.Kind kind) implements Row {
       LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
     }
     return (System.nanoTime() - startNanos) / 1e9;
-  }
-
-  private static <T> T join(KafkaFuture<T> result) {
-    return result.toCompletionStage().toCompletableFuture().join();
   }
 
   private static NewTopic topicOn(String name, int partitions, List<Integer> replicas) {
