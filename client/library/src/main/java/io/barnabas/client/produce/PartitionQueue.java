@@ -25,7 +25,7 @@ final class PartitionQueue {
   private volatile int size;
   private int lastBytes;
   private volatile boolean isQuick;
-  private volatile boolean wasTooLarge;
+  private volatile boolean wasRefused;
 
   PartitionQueue(TopicPartition partition) {
     this.partition = partition;
@@ -62,8 +62,7 @@ final class PartitionQueue {
    */
   int nextBatchBytes(ProducerConfig.Batching batching) {
     Batch full = open();
-    long wanted =
-        full != null && isQuick && !wasTooLarge ? (long) GROWTH * full.expectedBytes() : 0;
+    long wanted = full != null && isQuick && !wasRefused ? (long) GROWTH * full.expectedBytes() : 0;
     return Math.clamp(wanted, batching.batchBytes(), batching.grownBatchBytes());
   }
 
@@ -72,9 +71,9 @@ final class PartitionQueue {
     isQuick = tookNs < QUICK_NS;
   }
 
-  /** The leader has refused a batch for its size. Needs no monitor. */
-  void refusedAsTooLarge() {
-    wasTooLarge = true;
+  /** The leader has refused a batch that had to be split. Needs no monitor. */
+  void stopGrowing() {
+    wasRefused = true;
   }
 
   @Nullable Batch first() {

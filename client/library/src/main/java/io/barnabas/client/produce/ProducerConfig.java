@@ -58,7 +58,11 @@ public record ProducerConfig(
       int lingerMs,
       long bufferBytes,
       int maxBlockMs,
-      int maxRequestBytes) {}
+      int maxRequestBytes) {
+    boolean isGrown(int bytes) {
+      return grownBatchBytes > batchBytes && bytes > batchBytes;
+    }
+  }
 
   /**
    * What the cluster has to know of a producer with transactions.

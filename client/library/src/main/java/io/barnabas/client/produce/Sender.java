@@ -282,9 +282,13 @@ final class Sender {
   private void onRefusal(Part part, ErrorCode error, String message) {
     boolean isTooLarge =
         error == ErrorCode.MESSAGE_TOO_LARGE || error == ErrorCode.RECORD_LIST_TOO_LARGE;
-    if (isTooLarge && part.batch().recordCount() > 1) {
+    // A bad record must not take more good ones with it than a batch of batch.size holds.
+    boolean isForOneRecord =
+        error == ErrorCode.INVALID_RECORD || error == ErrorCode.INVALID_TIMESTAMP;
+    boolean hasGrown = config.batching().isGrown(part.batch().bytes().limit());
+    if ((isTooLarge || (isForOneRecord && hasGrown)) && part.batch().recordCount() > 1) {
       counters.splits.increment();
-      part.line().queue().refusedAsTooLarge();
+      part.line().queue().stopGrowing();
       part.line().split(part.outstanding(), config::newBatch);
     } else {
       onFailure(

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.Test;
 
 /** The producer in a simulated world, against a leader that keeps sequences as brokers do. */
 class BatchProducerTest {
+  private static final String INVALID = "an invalid record";
+
   private final List<String> log = new ArrayList<>();
   private final Queue<ErrorCode> troubles = new ArrayDeque<>();
   private final Map<Long, Integer> nextSequences = new HashMap<>();
@@ -79,6 +81,9 @@ class BatchProducerTest {
   private PartitionProduceResponse answer(PartitionProduceData data) {
     if (data.records().bytes().remaining() > maxMessageBytes) {
       troubles.add(ErrorCode.MESSAGE_TOO_LARGE);
+    }
+    if (UTF_8.decode(data.records().bytes().duplicate()).toString().contains(INVALID)) {
+      troubles.add(ErrorCode.INVALID_RECORD);
     }
     ErrorCode trouble = troubles.isEmpty() ? ErrorCode.NONE : troubles.remove();
     int offset = log.size();
@@ -219,6 +224,23 @@ class BatchProducerTest {
     requestsForAMegabyte(producer);
     assertThat(producer.metrics().splitBatches()).isPositive();
     assertThat(requestsForAMegabyte(producer)).isEqualTo(ofSmallBatches);
+  }
+
+  @Test
+  void anInvalidRecordFailsNoMoreOfAGrownBatchThanOfASmallOne() {
+    BatchProducer producer = producer(ProducerConfig::forBulk);
+    requestsForAMegabyte(producer);
+    log.clear();
+    List<String> values =
+        IntStream.range(0, 5_000)
+            .mapToObj(it -> it == 2_500 ? INVALID : "%0200d".formatted(it))
+            .toList();
+    values.forEach(value -> send(producer, value));
+    broker.run(producer::flush, 10_000);
+
+    assertThat(log).isSorted().doesNotHaveDuplicates().doesNotContain(INVALID);
+    assertThat(values.size() - log.size()).isBetween(1, 16_384 / 200);
+    assertThat(producer.metrics().failedRecords()).isEqualTo(values.size() - log.size());
   }
 
   @Test
