@@ -160,11 +160,6 @@ final class AdmissionQueue<T> {
     return hasMissedGoal && nowNs - missedGoalNs < MEMORY_NS;
   }
 
-  /** Whether write-back is held back, with only the minimum of turns beside the current commit. */
-  boolean isAtMinimum() {
-    return peak <= MIN_DEPTH && hasWaiting(DiskUse.WRITE_BACK);
-  }
-
   /** Whether work is waiting because the depth is used up. */
   boolean isFull() {
     return isFull;

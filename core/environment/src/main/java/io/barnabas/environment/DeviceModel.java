@@ -39,7 +39,7 @@ final class DeviceModel {
   private double restingNs = FIRST_RESTING_NS;
 
   /** No recent commit was faster. A device that is never at rest shows its latency only here. */
-  private long floorNs;
+  private long floorNs = Long.MAX_VALUE;
 
   private double recentBytes;
   private double recentRequests;
@@ -68,23 +68,18 @@ final class DeviceModel {
     int commits;
     int queuedCommits;
 
-    // The durations of commits of at most one piece, by the work that ran beside them.
+    // The durations of commits of at most one piece, without and with other work beside them.
     final LongSummaryStatistics alone = new LongSummaryStatistics();
     final LongSummaryStatistics beside = new LongSummaryStatistics();
-    final LongSummaryStatistics besideMinimum = new LongSummaryStatistics();
 
     Interval(long startNs) {
       this.startNs = startNs;
     }
 
-    /** A latency that less background work would not lower, or 0 if the commits show none. */
-    long floorNs() {
-      // At a cap, other work would have delayed the commits beside it.
-      if (Math.min(alone.getCount(), beside.getCount()) >= MIN_COMMITS / 2
-          && beside.getAverage() < 1.1 * alone.getAverage()) {
-        return Math.min(alone.getMin(), beside.getMin());
-      }
-      return besideMinimum.getCount() >= 2 * MIN_COMMITS ? besideMinimum.getMin() / 2 : 0;
+    /** At a cap, other work would have delayed the commits beside it. */
+    boolean showsOwnLatency() {
+      return Math.min(alone.getCount(), beside.getCount()) >= MIN_COMMITS / 2
+          && beside.getAverage() < 1.1 * alone.getAverage();
     }
   }
 
@@ -119,8 +114,8 @@ final class DeviceModel {
   }
 
   /** Returns whether the commit took longer than background work may make it. */
-  boolean noteCommit(long bytes, long tookNs, boolean isBesideMinimum, long nowNs) {
-    long latencyNs = latencyNs(bytes, tookNs);
+  boolean noteCommit(long bytes, long tookNs, long nowNs) {
+    long latencyNs = tookNs / Math.ceilDiv(bytes, DiskMeter.MAX_PIECE_BYTES);
     boolean wasAtRest = nowNs - busyUntilNs > 2 * tookNs;
     if (wasAtRest && bytes <= DiskMeter.REQUEST_BYTES) {
       restingNs += (Math.min((double) latencyNs, 2 * restingNs + NOISE_NS) - restingNs) / 8;
@@ -128,9 +123,6 @@ final class DeviceModel {
     floorNs = Math.min(floorNs, tookNs);
     if (bytes <= DiskMeter.MAX_PIECE_BYTES) {
       (nowNs - busyUntilNs >= tookNs ? current.alone : current.beside).accept(tookNs);
-      if (isBesideMinimum) {
-        current.besideMinimum.accept(tookNs);
-      }
     }
     restingNs = Math.max((double) floorNs, Math.min(restingNs, 3.0 * latencyNs));
     noteBusy(nowNs - tookNs, nowNs);
@@ -138,15 +130,6 @@ final class DeviceModel {
     current.commitNs += latencyNs;
     current.queuedCommits += latencyNs > 1.5 * restingNs + NOISE_NS ? 1 : 0;
     return latencyNs > 2 * (restingNs + NOISE_NS);
-  }
-
-  /** Whether a commit took longer than on the device at rest, be it only by a busy CPU. */
-  boolean wasDelayed(long bytes, long tookNs) {
-    return latencyNs(bytes, tookNs) > 1.3 * restingNs;
-  }
-
-  private static long latencyNs(long bytes, long tookNs) {
-    return tookNs / Math.ceilDiv(bytes, DiskMeter.MAX_PIECE_BYTES);
   }
 
   /** Evaluates the current interval if it is over, and returns whether it was. */
@@ -160,7 +143,9 @@ final class DeviceModel {
     if (ended.commits >= 2 * MIN_COMMITS) {
       restingNs = Math.min(restingNs, (double) ended.commitNs / ended.commits);
     }
-    floorNs = Math.max(floorNs, ended.floorNs());
+    if (ended.showsOwnLatency()) {
+      floorNs = Math.min(ended.alone.getMin(), ended.beside.getMin());
+    }
     double seconds = lengthNs / SECOND_NS;
     double recent = Math.min(1, lengthNs / RECENT_NS);
     lastBytes = ended.bytes / seconds;

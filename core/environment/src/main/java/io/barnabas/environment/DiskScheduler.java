@@ -165,8 +165,8 @@ public final class DiskScheduler {
     update(
         nowNs -> {
           commitTimes.add(tookNs);
-          backlog.noteCommit(bytes, tookNs, device.wasDelayed(bytes, tookNs));
-          queue.noteCommit(device.noteCommit(bytes, tookNs, queue.isAtMinimum(), nowNs), nowNs);
+          backlog.noteCommit(bytes);
+          queue.noteCommit(device.noteCommit(bytes, tookNs, nowNs), nowNs);
         });
   }
 

@@ -19,8 +19,8 @@ final class WriteBacklog {
    */
   private static final long RETURN_NS = 20 * REVIEW_NS;
 
-  /** Logs write twice for one review after a loss, and twice as long after each further loss. */
-  private static final int MAX_LOSSES = 5;
+  /** Logs write twice for one review after a failure, and twice as long after each further one. */
+  private static final int MAX_FAILURES = 5;
 
   /** The logs return in so many parts, so that a full device is overloaded only slightly. */
   private static final int PARTS = 8;
@@ -33,8 +33,6 @@ final class WriteBacklog {
   private long journal;
   private long writeBack;
   private long direct;
-  private long commitNs;
-  private long delayedNs;
   private long backlogBytes;
   private long backlogNs;
 
@@ -56,8 +54,8 @@ final class WriteBacklog {
   /** The bytes per nanosecond that producers could keep up while logs wrote twice. */
   private double rateToBeat;
 
-  /** How often in a row writing once has been the slower way. */
-  private int losses;
+  /** How often in a row logs have written once without a gain. A gain ends the count. */
+  private int failures;
 
   /** In bytes per nanosecond. {@code full} is what the device moved during the backlog. */
   private record Rates(double produced, double needed, double full) {}
@@ -66,9 +64,7 @@ final class WriteBacklog {
     fileBytes = Math.min(fileBytes, bytesPerFile);
   }
 
-  void noteCommit(long bytes, long tookNs, boolean wasDelayed) {
-    commitNs += tookNs;
-    delayedNs += wasDelayed ? tookNs : 0;
+  void noteCommit(long bytes) {
     journal += bytes;
     leadBytes += bytes;
   }
@@ -111,7 +107,7 @@ final class WriteBacklog {
       return;
     }
     startNs = nowNs;
-    journal = writeBack = direct = commitNs = delayedNs = backlogBytes = backlogNs = 0;
+    journal = writeBack = direct = backlogBytes = backlogNs = 0;
   }
 
   /** Takes two periods, because a stall lowers the rates of one and raises the need of the next. */
@@ -123,35 +119,31 @@ final class WriteBacklog {
             (double) produced / periodNs,
             (double) (produced + journal) / periodNs,
             (double) backlogBytes / Math.max(1, backlogNs));
-    // A backlog beside prompt commits comes from slow syncs or few threads, not from a full device.
-    previous = backlogNs > periodNs / 8 && delayedNs > commitNs / 2 ? now : null;
+    previous = backlogNs > periodNs / 8 ? now : null;
     if (partsWritingOnce > 0) {
       // One period and a margin, so that the return ends before producers have to wait.
       boolean isFull = previous != null && now.needed() > NEARLY * NEARLY * now.full();
       change(isFull ? PARTS : partsWritingOnce - 1);
       return;
     }
-    boolean isPausing = losses > 0 && updatedNs - changedNs < REVIEW_NS << (losses - 1);
+    boolean isPausing = failures > 0 && updatedNs - changedNs < REVIEW_NS << (failures - 1);
     if (before != null && previous != null && !isPausing) {
       double full = Math.max(before.full(), now.full());
       if ((before.needed() + now.needed()) / 2 > NEARLY * full) {
         rateToBeat = Math.min(full, before.produced() + now.produced()) / 2;
+        failures = Math.min(failures + 1, MAX_FAILURES);
         change(PARTS);
       }
     }
   }
 
   private void review(long periodNs) {
-    // Producers get the share of the write-back too, once the backlog is worked off.
-    double rate = (double) (journal + direct + writeBack) / periodNs;
-    if (rate < NEARLY * rateToBeat) {
-      boolean hasGained = updatedNs - changedNs >= 2 * REVIEW_NS;
-      losses = hasGained ? 0 : Math.min(losses + 1, MAX_LOSSES);
+    double produced = (double) (journal + direct) / periodNs;
+    failures = NEARLY * produced > rateToBeat ? 0 : failures;
+    // While the backlog is worked off, it takes a share that has been worth half as much.
+    if (produced + writeBack / 2.0 / periodNs < NEARLY * rateToBeat) {
       change(0);
-      return;
-    }
-    losses = 0;
-    if (NEARLY * NEARLY * rate > 2 * rateToBeat) {
+    } else if (NEARLY * NEARLY * produced > 2 * rateToBeat) {
       change(0); // only a device that has become faster allows more than double
     } else if (updatedNs - changedNs >= RETURN_NS) {
       change(PARTS - 1);

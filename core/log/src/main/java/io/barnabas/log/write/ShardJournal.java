@@ -40,6 +40,8 @@ public final class ShardJournal {
   /** For all shards together. It bounds the cost on thousands of slowly written partitions. */
   private static final int TAILS_PER_SWEEP = 256;
 
+  private static final int MIN_TAILS_PER_SWEEP = 16;
+
   /** Each swept tail is written back. That may take a slow device this long in each sweep. */
   private static final long SWEEP_DEVICE_NS = 100_000_000;
 
@@ -153,7 +155,8 @@ public final class ShardJournal {
   private void sweepTails() {
     isSweepDue = false;
     shard.timers().schedule(TRIM_DELAY_MS, memory::trim);
-    int tails = Math.clamp(SWEEP_DEVICE_NS / Math.max(1, journal.restingNs()), 1, TAILS_PER_SWEEP);
+    long affordable = SWEEP_DEVICE_NS / Math.max(1, journal.restingNs());
+    int tails = Math.clamp(affordable, MIN_TAILS_PER_SWEEP, TAILS_PER_SWEEP);
     if (memory.sweep(Math.ceilDiv(tails, shard.budget().shards()))) {
       sweepTailsSoon();
     }
