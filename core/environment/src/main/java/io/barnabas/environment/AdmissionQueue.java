@@ -35,13 +35,16 @@ final class AdmissionQueue<T> {
   private static final long DEPOSIT_NS = 10_000_000;
 
   /** While appends need the device, housekeeping rests this many times as long as it has worked. */
-  private static final int REST_FACTOR = 19;
+  private static final int MAX_REST_FACTOR = 19;
 
   /** A truncation or shutdown may have to wait for the cleaner's next turn. */
   private static final long MAX_REST_NS = 1_000_000_000;
 
-  /** Housekeeping that has had work for this long is falling behind. The scrub never ends. */
-  private static final long BEHIND_NS = 30_000_000_000L;
+  /**
+   * Housekeeping that has had work for this long gets half of the time. It can then read what
+   * producers write in the other half.
+   */
+  private static final long FAR_BEHIND_NS = 600_000_000_000L;
 
   /** A class that asks again within this time has kept working. */
   private static final long IDLE_NS = 3_000_000_000L;
@@ -86,17 +89,31 @@ final class AdmissionQueue<T> {
       maxRestNs = use == DiskUse.SCRUB ? MAX_SCRUB_REST_NS : use.canWait() ? MAX_REST_NS : 0;
     }
 
-    boolean isBehind() {
-      return use.canWait() && use != DiskUse.SCRUB && restFromNs - busyFromNs > BEHIND_NS;
+    /** Falls as housekeeping falls behind. The scrub never ends, and so is never behind. */
+    double restFactor() {
+      long busyNs = use.canWait() && use != DiskUse.SCRUB ? restFromNs - busyFromNs : 0;
+      return Math.clamp((double) FAR_BEHIND_NS / Math.max(1, busyNs), 1, MAX_REST_FACTOR);
     }
 
     boolean rests(long nowNs) {
-      return nowNs - restFromNs < restNs && !isBehind();
+      return nowNs - restFromNs < restNs;
     }
 
-    void restAfter(long workedNs, long nowNs) {
+    /** The class rests during its own turn too, so that it runs one at a time. */
+    void start(long nowNs) {
+      charge(DEPOSIT_NS);
       restFromNs = nowNs;
-      restNs = Math.min(maxRestNs, REST_FACTOR * workedNs);
+      restNs = Math.min(maxRestNs, MAX_REST_NS);
+    }
+
+    void end(long workedNs, long nowNs) {
+      charge(workedNs - DEPOSIT_NS);
+      restFromNs = nowNs;
+      restNs = Math.min(maxRestNs, (long) (restFactor() * workedNs));
+    }
+
+    private void charge(long durationNs) {
+      usedNs += (long) (durationNs * restFactor() / MAX_REST_FACTOR) / use.weight;
     }
   }
 
@@ -137,8 +154,7 @@ final class AdmissionQueue<T> {
     }
     T turn = next.waiting.removeFirst();
     virtualNs = Math.max(virtualNs, next.usedNs);
-    next.usedNs += DEPOSIT_NS / next.use.weight;
-    next.restAfter(DEPOSIT_NS, nowNs);
+    next.start(nowNs);
     running.put(turn, new Running<>(next, nowNs));
     peak = Math.max(peak, running.size());
     return turn;
@@ -180,8 +196,7 @@ final class AdmissionQueue<T> {
   void end(T turn, long nowNs) {
     Running<T> ended = running.remove(turn);
     if (ended != null) {
-      ended.line().restAfter(nowNs - ended.startNs(), nowNs);
-      ended.line().usedNs += (nowNs - ended.startNs() - DEPOSIT_NS) / ended.line().use.weight;
+      ended.line().end(nowNs - ended.startNs(), nowNs);
     }
   }
 

@@ -19,7 +19,7 @@ final class WriteBacklog {
    */
   private static final long RETURN_NS = 20 * REVIEW_NS;
 
-  /** Logs write twice for one review after a failure, and twice as long after each further one. */
+  /** Each failure doubles the time until logs try the other way. */
   private static final int MAX_FAILURES = 5;
 
   /** The logs return in so many parts, so that a full device is overloaded only slightly. */
@@ -31,8 +31,8 @@ final class WriteBacklog {
   // The traffic of the current period, and the part of it in which write-back had a backlog.
   private long startNs;
   private long journal;
-  private long writeBack;
   private long direct;
+  private long background;
   private long backlogBytes;
   private long backlogNs;
 
@@ -70,12 +70,10 @@ final class WriteBacklog {
   }
 
   void count(DiskUse use, long bytes) {
+    background += use.weight > 0 ? bytes : 0;
     switch (use) {
       case JOURNAL -> {} // counted by its commits, without the zeros that fill a new file
-      case WRITE_BACK, FLUSH -> {
-        writeBack += bytes;
-        leadBytes -= bytes;
-      }
+      case WRITE_BACK, FLUSH -> leadBytes -= bytes;
       case APPEND -> direct += bytes;
       case COLD_READ, REBUILD -> {}
       default -> {
@@ -107,7 +105,7 @@ final class WriteBacklog {
       return;
     }
     startNs = nowNs;
-    journal = writeBack = direct = backlogBytes = backlogNs = 0;
+    journal = direct = background = backlogBytes = backlogNs = 0;
   }
 
   /** Takes two periods, because a stall lowers the rates of one and raises the need of the next. */
@@ -131,7 +129,6 @@ final class WriteBacklog {
       double full = Math.max(before.full(), now.full());
       if ((before.needed() + now.needed()) / 2 > NEARLY * full) {
         rateToBeat = Math.min(full, before.produced() + now.produced()) / 2;
-        failures = Math.min(failures + 1, MAX_FAILURES);
         change(PARTS);
       }
     }
@@ -140,18 +137,21 @@ final class WriteBacklog {
   private void review(long periodNs) {
     double produced = (double) (journal + direct) / periodNs;
     failures = NEARLY * produced > rateToBeat ? 0 : failures;
-    // While the backlog is worked off, it takes a share that has been worth half as much.
-    if (produced + writeBack / 2.0 / periodNs < NEARLY * rateToBeat) {
+    // Producers who wrote twice would have got half of what background work has taken.
+    if (produced + background / 2.0 / periodNs < NEARLY * rateToBeat) {
       change(0);
     } else if (NEARLY * NEARLY * produced > 2 * rateToBeat) {
       change(0); // only a device that has become faster allows more than double
-    } else if (updatedNs - changedNs >= RETURN_NS) {
+    } else if (backlogNs > periodNs / 8) {
+      changedNs = updatedNs; // the attempt begins when the backlog is worked off
+    } else if (updatedNs - changedNs >= (failures == 0 ? RETURN_NS : REVIEW_NS << failures)) {
       change(PARTS - 1);
     }
   }
 
   private void change(int parts) {
     partsWritingOnce = parts;
+    failures = parts == PARTS ? Math.min(failures + 1, MAX_FAILURES) : failures;
     changedNs = updatedNs;
     previous = null;
   }

@@ -113,7 +113,7 @@ class DiskSchedulerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"UPLOAD", "COMPACTION", "MOVE"})
-  void housekeepingThatFallsBehindStopsResting(DiskUse use) {
+  void housekeepingGetsUpToHalfOfTheTimeAsItFallsBehind(DiskUse use) {
     Shard shard = shards.getFirst();
     commitForEver();
     Stages.watch(
@@ -126,9 +126,9 @@ class DiskSchedulerTest {
     flood(use);
 
     world.runFor(25_000 * MS_NS);
-    assertThat(shareOf(use)).isLessThan(0.15);
-    world.runFor(40_000 * MS_NS);
-    assertThat(shareOf(use)).isGreaterThan(0.5);
+    assertThat(shareOf(use)).isLessThan(0.1);
+    world.runFor(600_000 * MS_NS);
+    assertThat(shareOf(use)).isBetween(0.2, 0.5);
   }
 
   private void hangAllTurns() {

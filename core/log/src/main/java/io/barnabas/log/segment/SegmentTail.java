@@ -1,5 +1,6 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.environment.DiskMeter;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.Shard;
@@ -173,14 +174,16 @@ public final class SegmentTail {
 
   /**
    * Has the committed bytes written, unless they are in the file or the last sweep asked for them.
+   * Returns whether that costs a request which the bytes alone would not have needed.
    */
   boolean sweep() {
     if (segment.pendingBytes() == 0 || segment.writtenBytes() == sweptEnd) {
       return false;
     }
     sweptEnd = segment.writtenBytes();
+    boolean isSmall = segment.pendingBytes() < DiskMeter.REQUEST_BYTES;
     writeBack.run();
-    return true;
+    return isSmall;
   }
 
   /** Gives all memory back. */

@@ -162,7 +162,10 @@ public final class TailMemory {
     }
   }
 
-  /** Has up to so many tails written, the quietest first. Returns whether more may be waiting. */
+  /**
+   * Has tails written, the quietest first, and stops at so many small ones. Returns whether more
+   * may be waiting.
+   */
   public boolean sweep(int maxTails) {
     List<SegmentTail> all = new ArrayList<>(asked.keySet());
     all.addAll(tails);

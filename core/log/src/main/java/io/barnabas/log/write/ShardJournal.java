@@ -42,7 +42,10 @@ public final class ShardJournal {
 
   private static final int MIN_TAILS_PER_SWEEP = 16;
 
-  /** Each swept tail is written back. That may take a slow device this long in each sweep. */
+  /**
+   * Each small tail is a request to the device. Those may take a slow device this long in each
+   * sweep.
+   */
   private static final long SWEEP_DEVICE_NS = 100_000_000;
 
   private final Shard shard;
