@@ -2,6 +2,7 @@ package io.barnabas.broker.member;
 
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
+import io.barnabas.broker.storage.DiskReserve;
 import io.barnabas.config.StorageConfig;
 import io.barnabas.environment.DiskUse;
 import io.barnabas.environment.ResourceBudget;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Runs compaction on all shards under the {@code log.cleaner.*} settings. Confined to the home
@@ -26,6 +28,7 @@ final class Cleaners {
   private final List<CleanerSchedule> schedules = new ArrayList<>();
   private final Partitions partitions;
   private final long maxDedupeBytes;
+  private final LongUnaryOperator keptBytes;
   private Settings settings;
 
   private record Settings(CleanerLimits limits, int threads) {}
@@ -34,6 +37,7 @@ final class Cleaners {
     this.home = home;
     this.partitions = partitions;
     maxDedupeBytes = home.budget().of(ResourceBudget.Share.CLEANER);
+    keptBytes = new DiskReserve(config.diskReserveBytes())::shortBelowBytes;
     settings = settingsOf(config);
     pool = new CleanerPool(home, settings.limits(), settings.threads());
   }
@@ -73,7 +77,8 @@ final class Cleaners {
             config.cleanerIoBufferLoadFactor(),
             config.cleanerIoBufferSize(),
             config.cleanerIoMaxBytesPerSecond(),
-            config.cleanerBackoffMs());
+            config.cleanerBackoffMs(),
+            keptBytes);
     int threads =
         config.cleanerEnable() ? Math.min(config.cleanerThreads(), partitions.shards().size()) : 0;
     return new Settings(limits, threads);

@@ -35,14 +35,25 @@ public record DiskReserve(long bytes) {
    */
   static Capacity capacityOf(DiskSpace room, long limitBytes) {
     long bytes = limitBytes < 0 ? room.totalBytes() : Math.min(limitBytes, room.totalBytes());
-    return new Capacity(
-        Math.min(2 * MAX_DEFAULT_BYTES, room.totalBytes() / 10), bytes / SEGMENTS_PER_DISK);
+    return new Capacity(shortBytes(room.totalBytes()), bytes / SEGMENTS_PER_DISK);
+  }
+
+  private static long shortBytes(long totalBytes) {
+    return Math.min(2 * MAX_DEFAULT_BYTES, totalBytes / 10);
+  }
+
+  /** The free space, with the reserve, below which a disk of this size is short of space. */
+  public long shortBelowBytes(long totalBytes) {
+    return sum(reservedBytes(totalBytes), shortBytes(totalBytes));
+  }
+
+  private long reservedBytes(long totalBytes) {
+    return bytes >= 0 ? bytes : Math.min(MAX_DEFAULT_BYTES, totalBytes / DEFAULT_SHARE);
   }
 
   /** Bytes that producers may still write. */
   public long allowed(DiskSpace room) {
-    long kept = bytes >= 0 ? bytes : Math.min(MAX_DEFAULT_BYTES, room.totalBytes() / DEFAULT_SHARE);
-    return Math.max(0, room.usableBytes() - kept);
+    return Math.max(0, room.usableBytes() - reservedBytes(room.totalBytes()));
   }
 
   /** Adds the room of two directories. Elastic file systems report 8 EiB each. */

@@ -20,7 +20,9 @@ import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestParti
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
 import io.barnabas.protocol.message.OffsetCommitResponse;
 import io.barnabas.protocol.message.ProduceResponse.PartitionProduceResponse;
+import io.barnabas.record.RecordBatchBuilder;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -109,6 +111,36 @@ class DiskReserveTest {
     PartitionProduceResponse answer = produce(MB / 2);
     assertThat(Topics.error(answer)).isEqualTo(ErrorCode.NONE);
     assertThat(answer.baseOffset()).isEqualTo(records);
+  }
+
+  @Test
+  void spilledKeysOfTheCleanerLeaveProducersTheirRoom() throws IOException {
+    broker
+        .set("log.cleaner.dedupe.buffer.size", "500000")
+        .set("log.cleaner.io.max.bytes.per.second", String.valueOf(MB))
+        .set("log.cleaner.backoff.ms", "60000");
+    startWithASmallDisk();
+    broker.volume().setCapacity(4 * CAPACITY);
+    topics().create("keyed", 1, Map.of("cleanup.policy", "compact", "segment.bytes", "1048576"));
+    for (int batch = 0; batch < 30; batch++) {
+      RecordBatchBuilder records = new RecordBatchBuilder();
+      for (int i = 0; i < 10_000; i++) {
+        ByteBuffer key = ByteBuffer.allocate(4).putInt(0, batch % 3 * 10_000 + i);
+        records.add(0, key, ByteBuffer.allocate(0));
+      }
+      assertThat(Topics.error(topics().produce("keyed", 0, records.build())))
+          .isEqualTo(ErrorCode.NONE);
+    }
+    broker.runForMs(20_000);
+    broker.volume().setCapacity(broker.volume().usedBytes() + RESERVE + 3 * MB);
+    long usableBefore = usableBytes();
+
+    for (int second = 0; second < 200; second++) {
+      broker.runForMs(1_000);
+      assertThat(Topics.error(produce(10))).isEqualTo(ErrorCode.NONE);
+    }
+
+    assertThat(usableBytes()).isGreaterThan(usableBefore + 2 * MB);
   }
 
   private void deleteRecords(int beforeOffset) {

@@ -1,5 +1,7 @@
 package io.barnabas.log.compaction;
 
+import java.util.function.LongUnaryOperator;
+
 /**
  * Limits what compaction may use of one shard.
  *
@@ -8,14 +10,26 @@ package io.barnabas.log.compaction;
  * @param sliceBytes what is read or written before others get the disk thread
  * @param maxBytesPerSecond read and written together
  * @param backoffMs how long to wait when there was nothing to clean
+ * @param keptBytes gives, for the size of a disk, the free space that spilled keys must not take
  */
 public record CleanerLimits(
     long dedupeBufferBytes,
     double loadFactor,
     int sliceBytes,
     double maxBytesPerSecond,
-    long backoffMs) {
+    long backoffMs,
+    LongUnaryOperator keptBytes) {
   /** Kafka's defaults, for a single shard. */
   public static final CleanerLimits DEFAULT =
       new CleanerLimits(128 << 20, 0.9, 512 << 10, Double.MAX_VALUE, 15_000);
+
+  /** Limits for a log outside a node, whose disk keeps no space free. */
+  public CleanerLimits(
+      long dedupeBufferBytes,
+      double loadFactor,
+      int sliceBytes,
+      double maxBytesPerSecond,
+      long backoffMs) {
+    this(dedupeBufferBytes, loadFactor, sliceBytes, maxBytesPerSecond, backoffMs, _ -> 0);
+  }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +28,12 @@ final class KeySpill implements CleaningStep, OffsetMapping.Target {
   /** Leaves room in the map for a file that gets more than its share of the keys. */
   private static final double PLANNED_FILL = 0.75;
 
-  /** Below this much free space, and below a tenth of its disk, a log directory is short. */
-  private static final long SHORT_DISK_BYTES = 2L << 30;
-
   private final Path folder;
   private final long fromOffset;
   private final KeyHashes keys;
   private final int slots;
   private final double loadFactor;
+  private final LongUnaryOperator keptBytes;
   private final List<SpillFile> keyFiles = new ArrayList<>();
   private final List<SpillFile> replacedFiles = new ArrayList<>();
   private @Nullable OffsetMapping mapping;
@@ -58,6 +57,7 @@ final class KeySpill implements CleaningStep, OffsetMapping.Target {
     this.latestOffset = plan.toOffset() - 1;
     this.keys = keys;
     this.loadFactor = limits.loadFactor();
+    this.keptBytes = limits.keptBytes();
     long memoryBytes = limits.dedupeBufferBytes();
     this.slots = OffsetMap.slotsIn(memoryBytes - 2 * (memoryBytes / MIN_BLOCKS));
     double wanted = (plan.toOffset() - fromOffset) / (slots * loadFactor * PLANNED_FILL);
@@ -126,8 +126,7 @@ final class KeySpill implements CleaningStep, OffsetMapping.Target {
 
   /** The files must not make the disk short, nor take more than half of the space above that. */
   private boolean hasRoom(Volume volume) throws IOException {
-    long keptBytes = Math.min(SHORT_DISK_BYTES, volume.totalBytes(folder) / 10);
-    return volume.usableBytes(folder) - keptBytes
+    return volume.usableBytes(folder) - keptBytes.applyAsLong(volume.totalBytes(folder))
         > keyFiles.stream().mapToLong(SpillFile::sizeBytes).sum();
   }
 

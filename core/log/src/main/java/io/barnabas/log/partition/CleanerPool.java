@@ -74,6 +74,7 @@ public final class CleanerPool {
         total.loadFactor(),
         total.sliceBytes() / Math.max(1, threads),
         total.maxBytesPerSecond() / Math.max(1, running),
-        total.backoffMs());
+        total.backoffMs(),
+        total.keptBytes());
   }
 }

@@ -56,7 +56,8 @@ class ManyKeysTest {
   private long writtenBytes;
 
   private static CleanerLimits limits(int slots) {
-    return new CleanerLimits((long) slots * OffsetMap.ENTRY_BYTES, 0.9, 64 << 10, 1e12, 1);
+    return new CleanerLimits(
+        (long) slots * OffsetMap.ENTRY_BYTES, 0.9, 64 << 10, 1e12, 1, total -> total / 10);
   }
 
   /** Appends every {@code step}th key of a range. */
