@@ -1,6 +1,7 @@
 package io.barnabas.log.compaction;
 
 import io.barnabas.environment.Volume;
+import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SwapFiles;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
@@ -28,7 +29,12 @@ final class KeySpill implements CleaningStep, OffsetMapping.Target {
   /** Leaves room in the map for a file that gets more than its share of the keys. */
   private static final double PLANNED_FILL = 0.75;
 
+  /** A hash and an offset's delta, at least. */
+  private static final int KEY_BYTES = 2 * Long.BYTES + 1;
+
   private final Path folder;
+  private final long logBytes;
+  private final long logOffsets;
   private final long fromOffset;
   private final KeyHashes keys;
   private final int slots;
@@ -42,6 +48,8 @@ final class KeySpill implements CleaningStep, OffsetMapping.Target {
   private int reduced;
   private long latestOffset;
   private long movedBytes;
+  private long dividedBytes;
+  private long dividedKeys;
   private @Nullable String refusal;
 
   /**
@@ -53,6 +61,8 @@ final class KeySpill implements CleaningStep, OffsetMapping.Target {
       KeyHashes keys,
       Function<OffsetMapping.Target, OffsetMapping> mappingInto) {
     this.folder = plan.segments().getFirst().paths().folder();
+    this.logBytes = plan.segments().stream().mapToLong(Segment::writtenBytes).sum();
+    this.logOffsets = plan.toOffset() - plan.segments().getFirst().baseOffset();
     this.fromOffset = plan.fromOffset();
     this.latestOffset = plan.toOffset() - 1;
     this.keys = keys;
@@ -124,10 +134,16 @@ final class KeySpill implements CleaningStep, OffsetMapping.Target {
     return movedBytes;
   }
 
-  /** The files must not make the disk short, nor take more than half of the space above that. */
+  /**
+   * The files must not make the disk short, nor take more than half of the space above that. Their
+   * final size is extrapolated, because each further cleaning would repeat a late refusal.
+   */
   private boolean hasRoom(Volume volume) throws IOException {
+    long writtenBytes = keyFiles.stream().mapToLong(SpillFile::sizeBytes).sum();
+    long expectedKeys = (long) ((double) dividedKeys * logBytes / Math.max(1, dividedBytes));
+    long finalBytes = Math.max(writtenBytes, Math.min(expectedKeys, logOffsets) * KEY_BYTES);
     return volume.usableBytes(folder) - keptBytes.applyAsLong(volume.totalBytes(folder))
-        > keyFiles.stream().mapToLong(SpillFile::sizeBytes).sum();
+        > 2 * finalBytes - writtenBytes;
   }
 
   private long divide(Volume volume, OffsetMapping reading, int aboutBytes) throws IOException {
@@ -141,12 +157,14 @@ final class KeySpill implements CleaningStep, OffsetMapping.Target {
         file.finish(volume);
       }
     }
+    dividedBytes += Math.max(0, readBytes);
     return Math.max(0, readBytes) + movedBytes;
   }
 
   /** The low half of a hash chooses the file, because the high half chooses the map's slot. */
   @Override
   public void put(Volume volume, KeyHashes hashes) throws IOException {
+    dividedKeys += hashes.size();
     for (int i = 0; i < hashes.size(); i++) {
       keyFiles
           .get((int) Math.unsignedMultiplyHigh(hashes.low(i), keyFiles.size()))

@@ -200,6 +200,19 @@ class ManyKeysTest {
   }
 
   @Test
+  void aSpillThatWillNotFitIsRefusedBeforeItFillsItsShareOfTheDisk() {
+    put(0, 200_000, 1, 8);
+    roll();
+    long logBytes = logBytes();
+    fixture.volume.setCapacity((fixture.volume.usedBytes() + logBytes + (1 << 20)) * 10 / 9);
+
+    assertThat(clean(countingLane(), 2_000)).isTrue();
+
+    assertThat(writtenBytes).isLessThan(logBytes + logBytes / 10);
+    assertClean();
+  }
+
+  @Test
   void aLogWithLegacyMessagesGetsSeveralCleaningsInsteadOfSpilledKeys() {
     ByteBuffer batch =
         new KeyedRecord(0, "%08d".formatted(7), "old", 1).addTo(new RecordBatchBuilder()).build();
