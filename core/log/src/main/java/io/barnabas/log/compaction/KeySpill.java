@@ -1,6 +1,7 @@
 package io.barnabas.log.compaction;
 
 import io.barnabas.environment.Volume;
+import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SwapFiles;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +29,17 @@ final class KeySpill implements CleaningStep, OffsetMapping.Target {
   /** Leaves room in the map for a file that gets more than its share of the keys. */
   private static final double PLANNED_FILL = 0.75;
 
-  /** Below this much free space, and below a tenth of its disk, a log directory is short. */
-  private static final long SHORT_DISK_BYTES = 2L << 30;
+  /** A hash and an offset's delta, at least. */
+  private static final int KEY_BYTES = 2 * Long.BYTES + 1;
 
   private final Path folder;
+  private final long logBytes;
+  private final long logOffsets;
   private final long fromOffset;
   private final KeyHashes keys;
   private final int slots;
   private final double loadFactor;
+  private final LongUnaryOperator keptBytes;
   private final List<SpillFile> keyFiles = new ArrayList<>();
   private final List<SpillFile> replacedFiles = new ArrayList<>();
   private @Nullable OffsetMapping mapping;
@@ -43,6 +48,8 @@ final class KeySpill implements CleaningStep, OffsetMapping.Target {
   private int reduced;
   private long latestOffset;
   private long movedBytes;
+  private long dividedBytes;
+  private long dividedKeys;
   private @Nullable String refusal;
 
   /**
@@ -54,10 +61,13 @@ final class KeySpill implements CleaningStep, OffsetMapping.Target {
       KeyHashes keys,
       Function<OffsetMapping.Target, OffsetMapping> mappingInto) {
     this.folder = plan.segments().getFirst().paths().folder();
+    this.logBytes = plan.segments().stream().mapToLong(Segment::writtenBytes).sum();
+    this.logOffsets = plan.toOffset() - plan.segments().getFirst().baseOffset();
     this.fromOffset = plan.fromOffset();
     this.latestOffset = plan.toOffset() - 1;
     this.keys = keys;
     this.loadFactor = limits.loadFactor();
+    this.keptBytes = limits.keptBytes();
     long memoryBytes = limits.dedupeBufferBytes();
     this.slots = OffsetMap.slotsIn(memoryBytes - 2 * (memoryBytes / MIN_BLOCKS));
     double wanted = (plan.toOffset() - fromOffset) / (slots * loadFactor * PLANNED_FILL);
@@ -124,11 +134,16 @@ final class KeySpill implements CleaningStep, OffsetMapping.Target {
     return movedBytes;
   }
 
-  /** The files must not make the disk short, nor take more than half of the space above that. */
+  /**
+   * The files must not make the disk short, nor take more than half of the space above that. Their
+   * final size is extrapolated, because each further cleaning would repeat a late refusal.
+   */
   private boolean hasRoom(Volume volume) throws IOException {
-    long keptBytes = Math.min(SHORT_DISK_BYTES, volume.totalBytes(folder) / 10);
-    return volume.usableBytes(folder) - keptBytes
-        > keyFiles.stream().mapToLong(SpillFile::sizeBytes).sum();
+    long writtenBytes = keyFiles.stream().mapToLong(SpillFile::sizeBytes).sum();
+    long expectedKeys = (long) ((double) dividedKeys * logBytes / Math.max(1, dividedBytes));
+    long finalBytes = Math.max(writtenBytes, Math.min(expectedKeys, logOffsets) * KEY_BYTES);
+    return volume.usableBytes(folder) - keptBytes.applyAsLong(volume.totalBytes(folder))
+        > 2 * finalBytes - writtenBytes;
   }
 
   private long divide(Volume volume, OffsetMapping reading, int aboutBytes) throws IOException {
@@ -142,12 +157,14 @@ final class KeySpill implements CleaningStep, OffsetMapping.Target {
         file.finish(volume);
       }
     }
+    dividedBytes += Math.max(0, readBytes);
     return Math.max(0, readBytes) + movedBytes;
   }
 
   /** The low half of a hash chooses the file, because the high half chooses the map's slot. */
   @Override
   public void put(Volume volume, KeyHashes hashes) throws IOException {
+    dividedKeys += hashes.size();
     for (int i = 0; i < hashes.size(); i++) {
       keyFiles
           .get((int) Math.unsignedMultiplyHigh(hashes.low(i), keyFiles.size()))

@@ -56,7 +56,8 @@ class ManyKeysTest {
   private long writtenBytes;
 
   private static CleanerLimits limits(int slots) {
-    return new CleanerLimits((long) slots * OffsetMap.ENTRY_BYTES, 0.9, 64 << 10, 1e12, 1);
+    return new CleanerLimits(
+        (long) slots * OffsetMap.ENTRY_BYTES, 0.9, 64 << 10, 1e12, 1, total -> total / 10);
   }
 
   /** Appends every {@code step}th key of a range. */
@@ -195,6 +196,19 @@ class ManyKeysTest {
 
     assertThat(cleanAll(2_000)).isGreaterThan(1);
 
+    assertClean();
+  }
+
+  @Test
+  void aSpillThatWillNotFitIsRefusedBeforeItFillsItsShareOfTheDisk() {
+    put(0, 200_000, 1, 8);
+    roll();
+    long logBytes = logBytes();
+    fixture.volume.setCapacity((fixture.volume.usedBytes() + logBytes + (1 << 20)) * 10 / 9);
+
+    assertThat(clean(countingLane(), 2_000)).isTrue();
+
+    assertThat(writtenBytes).isLessThan(logBytes + logBytes / 10);
     assertClean();
   }
 
