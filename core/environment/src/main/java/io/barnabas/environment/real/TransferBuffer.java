@@ -4,22 +4,27 @@ import io.barnabas.environment.AlignedMemory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.util.Arrays;
 import org.slf4j.LoggerFactory;
 
 /**
  * A thread's piece of direct memory between heap buffers and a file.
  *
- * <p>Small buffers are copied here and written with one call. So are all heap buffers, for which
- * the JDK would keep, in each thread, a direct buffer as large as the largest ever used. Larger
- * direct buffers are written without a copy.
+ * <p>A {@link FileChannel} has no gathering write at a position, and its gathering write at the
+ * channel's own position copies each heap buffer to a direct one of its own, looks each up in a
+ * cache and needs a seek. So small buffers are copied here one behind the other and written with
+ * one call: the copy is one the JDK would make anyway. Direct buffers large enough that the call
+ * costs less than the copy are written as they are. Heap buffers always pass through here, also
+ * because the JDK would keep, for each thread, a direct buffer as large as the largest ever used.
  *
  * <p>Calls end at multiples of their size in the file. The page cache then takes each as one large
  * folio, which is cheaper to fill, to write back and to send than many small ones.
+ *
+ * <p>All calls are positional. The JDK's gathering write holds a lock that the channel's {@code
+ * size()} needs, so a stalled disk would block the shard.
  */
 final class TransferBuffer {
   private static final int CAPACITY_BYTES = 64 * 1024;
-  private static final int LARGE_BYTES = 8 * 1024;
+  private static final int LARGE_BYTES = 32 * 1024;
   private static final int MAX_CALL_BYTES = 256 * 1024;
   private static final ThreadLocal<TransferBuffer> OF_THREAD =
       ThreadLocal.withInitial(TransferBuffer::new);
@@ -72,20 +77,13 @@ final class TransferBuffer {
   void write(FileChannel channel, long position, ByteBuffer... sources) throws IOException {
     clearFor(position);
     long at = position;
-    for (int next = 0; next < sources.length; ) {
-      int end = next;
-      long directBytes = 0;
-      while (end < sources.length && sources[end].isDirect()) {
-        directBytes += sources[end++].remaining();
-      }
-      if (directBytes >= Math.max(CAPACITY_BYTES, (long) LARGE_BYTES * (end - next))) {
-        at = writeDirect(channel, flush(channel, at), Arrays.copyOfRange(sources, next, end));
+    for (ByteBuffer source : sources) {
+      if (source.isDirect() && source.remaining() >= LARGE_BYTES) {
+        at = flush(channel, at);
+        at = writeFully(channel, at, source);
         clearFor(at);
-        next = end;
       } else {
-        do {
-          at = gather(channel, at, sources[next++]);
-        } while (next < end);
+        at = gather(channel, at, source);
       }
     }
     flush(channel, at);
@@ -107,10 +105,7 @@ final class TransferBuffer {
 
   /** Writes what was gathered; returns the position behind it. */
   private long flush(FileChannel channel, long position) throws IOException {
-    long end = position;
-    for (buffer.flip(); buffer.hasRemaining(); ) {
-      end += channel.write(buffer, end);
-    }
+    long end = writeFully(channel, position, buffer.flip());
     clearFor(end);
     return end;
   }
@@ -123,27 +118,15 @@ final class TransferBuffer {
     return (int) (stepBytes - position % stepBytes);
   }
 
-  /** A gathering write needs the channel's own position, which no other call uses. */
-  private static long writeDirect(FileChannel channel, long position, ByteBuffer[] sources)
+  private static long writeFully(FileChannel channel, long position, ByteBuffer source)
       throws IOException {
-    synchronized (channel) {
-      channel.position(position);
-      long at = position;
-      for (int first = 0; first < sources.length; ) {
-        int last = first;
-        int roomBytes = toMultiple(at, MAX_CALL_BYTES);
-        while (last < sources.length - 1 && sources[last].remaining() < roomBytes) {
-          roomBytes -= sources[last++].remaining();
-        }
-        int limit = sources[last].limit();
-        sources[last].limit(Math.min(limit, sources[last].position() + roomBytes));
-        at += channel.write(sources, first, last - first + 1);
-        sources[last].limit(limit);
-        while (first < sources.length && !sources[first].hasRemaining()) {
-          first++;
-        }
-      }
-      return at;
+    long at = position;
+    int end = source.limit();
+    while (source.position() < end) {
+      source.limit(Math.min(end, source.position() + toMultiple(at, MAX_CALL_BYTES)));
+      at += channel.write(source, at);
+      source.limit(end);
     }
+    return at;
   }
 }

@@ -21,15 +21,5 @@ public record CleanerLimits(
     LongUnaryOperator keptBytes) {
   /** Kafka's defaults, for a single shard. */
   public static final CleanerLimits DEFAULT =
-      new CleanerLimits(128 << 20, 0.9, 512 << 10, Double.MAX_VALUE, 15_000);
-
-  /** Limits for a log outside a node, whose disk keeps no space free. */
-  public CleanerLimits(
-      long dedupeBufferBytes,
-      double loadFactor,
-      int sliceBytes,
-      double maxBytesPerSecond,
-      long backoffMs) {
-    this(dedupeBufferBytes, loadFactor, sliceBytes, maxBytesPerSecond, backoffMs, _ -> 0);
-  }
+      new CleanerLimits(128 << 20, 0.9, 512 << 10, Double.MAX_VALUE, 15_000, _ -> 0);
 }

@@ -104,7 +104,8 @@ final class CompactionModel {
             0.9,
             1 + chance.nextInt(700),
             chance.nextBoolean() ? 1e6 : Double.MAX_VALUE,
-            1);
+            1,
+            _ -> 0);
     Lane lane = fixture.shard().disk().lane(77);
     cleanings.add(
         log.planCleaning(lane)

@@ -219,7 +219,7 @@ class LogCleanerTest {
       put("k" + i % 10, "v" + i);
     }
     pad();
-    CleanerLimits small = new CleanerLimits(4L * OffsetMap.ENTRY_BYTES, 0.9, 100, 1e9, 1);
+    CleanerLimits small = new CleanerLimits(4L * OffsetMap.ENTRY_BYTES, 0.9, 100, 1e9, 1, _ -> 0);
     int passes = 0;
     while (clean(small)) {
       passes++;
@@ -233,7 +233,7 @@ class LogCleanerTest {
     put("a", "1");
     put("a", "2");
     pad();
-    CleanerLimits huge = new CleanerLimits(Long.MAX_VALUE, 1e-12, 100, 1e9, 1);
+    CleanerLimits huge = new CleanerLimits(Long.MAX_VALUE, 1e-12, 100, 1e9, 1, _ -> 0);
 
     assertThat(clean(huge)).isFalse();
     assertThat(Defects.drain()).singleElement().isInstanceOf(OutOfMemoryError.class);
@@ -388,7 +388,7 @@ class LogCleanerTest {
   }
 
   private int firstSliceAt(double bytesPerSecond) {
-    var limits = new CleanerLimits(1 << 20, 0.9, Integer.MAX_VALUE, bytesPerSecond, 1);
+    var limits = new CleanerLimits(1 << 20, 0.9, Integer.MAX_VALUE, bytesPerSecond, 1, _ -> 0);
     int[] asked = {0};
     fixture.await(
         new CleaningSlices(
@@ -407,7 +407,7 @@ class LogCleanerTest {
     put("a", "1");
     put("a", "2");
     pad();
-    CleanerLimits limits = new CleanerLimits(1 << 20, 0.9, 1000, Double.MAX_VALUE, 1_000);
+    CleanerLimits limits = new CleanerLimits(1 << 20, 0.9, 1000, Double.MAX_VALUE, 1_000, _ -> 0);
     new CleanerSchedule(fixture.shard(), fixture.shard().disk().lane(77), limits, () -> logs)
         .start();
     fixture.world.runFor(SECOND_NS / 2);

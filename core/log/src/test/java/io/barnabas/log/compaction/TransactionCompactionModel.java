@@ -27,7 +27,7 @@ final class TransactionCompactionModel {
   private static final int KEYS = 10;
   private static final int PRODUCERS = 3;
   private static final CleanerLimits SMALL_MAP =
-      new CleanerLimits(5L * OffsetMap.ENTRY_BYTES, 0.9, 300, Double.MAX_VALUE, 1);
+      new CleanerLimits(5L * OffsetMap.ENTRY_BYTES, 0.9, 300, Double.MAX_VALUE, 1, _ -> 0);
 
   private final Random chance;
   private final LogFixture fixture;

@@ -25,7 +25,7 @@ class CleanerPoolTest {
           StartPoint.UNKNOWN);
 
   private static CleanerLimits limits(double bytesPerSecond) {
-    return new CleanerLimits(1 << 20, 0.9, 1000, bytesPerSecond, 100);
+    return new CleanerLimits(1 << 20, 0.9, 1000, bytesPerSecond, 100, _ -> 0);
   }
 
   /** Compacting this log reads ten 1 KB batches twice, and writes one batch. */

@@ -41,7 +41,8 @@ final class CompactedPartition {
             0.9,
             50 + chance.nextInt(1_000),
             chance.chance(500) ? 1e6 : Double.MAX_VALUE,
-            1 + chance.nextInt(10));
+            1 + chance.nextInt(10),
+            _ -> 0);
     lags = chance.chance(500);
     truncates = lags && chance.chance(600);
     deletesRecords = chance.chance(400);

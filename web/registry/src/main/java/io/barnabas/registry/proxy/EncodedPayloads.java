@@ -67,8 +67,9 @@ record EncodedPayloads(List<byte @Nullable []> payloads, Optional<ProxySchemas.C
     }
     try {
       return Base64.getDecoder().decode(Arrays.copyOfRange(text, 1, text.length - 1));
-    } catch (IllegalArgumentException e) {
-      throw new EncodingException("expected base64: " + e.getMessage());
+    } catch (IllegalArgumentException _) {
+      throw new EncodingException(
+          "expected base64: letters, digits, + and /, with = only at the end and no line breaks");
     }
   }
 
