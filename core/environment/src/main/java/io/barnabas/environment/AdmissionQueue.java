@@ -40,9 +40,12 @@ final class AdmissionQueue<T> {
   /** A truncation or shutdown may have to wait for the cleaner's next turn. */
   private static final long MAX_REST_NS = 1_000_000_000;
 
+  /** While the disk has room, housekeeping that is behind takes only a fifth of the time. */
+  private static final int MIN_REST_FACTOR = 4;
+
   /**
-   * Housekeeping that has had work for this long gets half of the time. It can then read what
-   * producers write in the other half.
+   * On a filling disk, housekeeping that has had work for this long gets half of the time. It can
+   * then read what producers write in the other half.
    */
   private static final long FAR_BEHIND_NS = 600_000_000_000L;
 
@@ -51,8 +54,8 @@ final class AdmissionQueue<T> {
 
   private static final long MAX_SCRUB_REST_NS = 5 * MAX_REST_NS;
 
-  private final Map<DiskUse, Line<T>> lines = new EnumMap<>(DiskUse.class);
-  private final LinkedHashMap<T, Running<T>> running = new LinkedHashMap<>();
+  private final Map<DiskUse, Line> lines = new EnumMap<>(DiskUse.class);
+  private final LinkedHashMap<T, Running> running = new LinkedHashMap<>();
   private int depth = MAX_DEPTH;
 
   /**
@@ -70,8 +73,9 @@ final class AdmissionQueue<T> {
   private boolean mayGrow;
   private boolean isFull;
   private boolean isNeededByAppends;
+  private boolean isFilling;
 
-  private static final class Line<T> {
+  private final class Line {
     final LinkedHashSet<T> waiting = new LinkedHashSet<>();
     final DiskUse use;
 
@@ -92,7 +96,10 @@ final class AdmissionQueue<T> {
     /** Falls as housekeeping falls behind. The scrub never ends, and so is never behind. */
     double restFactor() {
       long busyNs = use.canWait() && use != DiskUse.SCRUB ? restFromNs - busyFromNs : 0;
-      return Math.clamp((double) FAR_BEHIND_NS / Math.max(1, busyNs), 1, MAX_REST_FACTOR);
+      return Math.clamp(
+          (double) FAR_BEHIND_NS / Math.max(1, busyNs),
+          isFilling ? 1 : MIN_REST_FACTOR,
+          MAX_REST_FACTOR);
     }
 
     boolean rests(long nowNs) {
@@ -117,10 +124,14 @@ final class AdmissionQueue<T> {
     }
   }
 
-  private record Running<T>(Line<T> line, long startNs) {}
+  private record Running(DiskUse use, long startNs) {}
+
+  private Line line(DiskUse use, long nowNs) {
+    return lines.computeIfAbsent(use, it -> new Line(it, nowNs));
+  }
 
   void add(DiskUse use, T turn, long nowNs) {
-    Line<T> line = lines.computeIfAbsent(use, it -> new Line<>(it, nowNs));
+    Line line = line(use, nowNs);
     if (line.waiting.isEmpty()) {
       line.busyFromNs = nowNs - line.restFromNs > IDLE_NS ? nowNs : line.busyFromNs;
       line.usedNs = Math.max(line.usedNs, virtualNs); // an idle class saves no credit
@@ -130,7 +141,7 @@ final class AdmissionQueue<T> {
 
   /** Returns whether the turn was still waiting. */
   boolean withdraw(DiskUse use, T turn) {
-    Line<T> line = lines.get(use);
+    Line line = lines.get(use);
     return line != null && line.waiting.remove(turn);
   }
 
@@ -140,8 +151,8 @@ final class AdmissionQueue<T> {
         && nowNs - running.firstEntry().getValue().startNs() >= MAX_TURN_MS * 1_000_000) {
       end(running.firstEntry().getKey(), nowNs);
     }
-    Line<T> next = null;
-    for (Line<T> line : lines.values()) {
+    Line next = null;
+    for (Line line : lines.values()) {
       if (!line.waiting.isEmpty()
           && !(mustGiveWay(line, nowNs) && line.rests(nowNs))
           && (next == null || line.usedNs < next.usedNs)) {
@@ -155,19 +166,19 @@ final class AdmissionQueue<T> {
     T turn = next.waiting.removeFirst();
     virtualNs = Math.max(virtualNs, next.usedNs);
     next.start(nowNs);
-    running.put(turn, new Running<>(next, nowNs));
+    running.put(turn, new Running(next.use, nowNs));
     peak = Math.max(peak, running.size());
     return turn;
   }
 
   /** Unlike other housekeeping, the scrub frees no space, so it also gives way to readers. */
-  private boolean mustGiveWay(Line<T> line, long nowNs) {
-    Line<T> reads = line.use == DiskUse.SCRUB ? lines.get(DiskUse.COLD_READ) : null;
+  private boolean mustGiveWay(Line line, long nowNs) {
+    Line reads = line.use == DiskUse.SCRUB ? lines.get(DiskUse.COLD_READ) : null;
     return isNeededByAppends || (reads != null && nowNs - reads.restFromNs < IDLE_NS);
   }
 
   boolean hasWaiting(DiskUse use) {
-    Line<T> line = lines.get(use);
+    Line line = lines.get(use);
     return line != null && !line.waiting.isEmpty();
   }
 
@@ -194,9 +205,9 @@ final class AdmissionQueue<T> {
   }
 
   void end(T turn, long nowNs) {
-    Running<T> ended = running.remove(turn);
+    Running ended = running.remove(turn);
     if (ended != null) {
-      ended.line().end(nowNs - ended.startNs(), nowNs);
+      line(ended.use(), nowNs).end(nowNs - ended.startNs(), nowNs);
     }
   }
 
@@ -206,6 +217,10 @@ final class AdmissionQueue<T> {
    */
   void noteNeededByAppends(boolean isNeeded) {
     isNeededByAppends = isNeeded;
+  }
+
+  void noteFilling(boolean isFilling) {
+    this.isFilling = isFilling;
   }
 
   void noteCommit(boolean isSlow, long nowNs) {

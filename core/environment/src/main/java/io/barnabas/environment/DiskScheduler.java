@@ -89,6 +89,11 @@ public final class DiskScheduler {
     update(nowNs -> urgentUntilNs = nowNs + URGENT_NS);
   }
 
+  /** Notes how much of the disk producers may still fill. */
+  public void noteRoom(long allowedBytes, long totalBytes) {
+    exclusive.execute(() -> queue.noteFilling(allowedBytes < totalBytes / 4));
+  }
+
   private boolean isUrgent(long nowNs) {
     return nowNs - urgentUntilNs < 0;
   }

@@ -113,7 +113,7 @@ class DiskSchedulerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"UPLOAD", "COMPACTION", "MOVE"})
-  void housekeepingGetsUpToHalfOfTheTimeAsItFallsBehind(DiskUse use) {
+  void housekeepingGetsMoreTimeAsItFallsBehindAndAsTheDiskFills(DiskUse use) {
     Shard shard = shards.getFirst();
     commitForEver();
     Stages.watch(
@@ -128,7 +128,10 @@ class DiskSchedulerTest {
     world.runFor(25_000 * MS_NS);
     assertThat(shareOf(use)).isLessThan(0.1);
     world.runFor(600_000 * MS_NS);
-    assertThat(shareOf(use)).isBetween(0.2, 0.5);
+    assertThat(shareOf(use)).isBetween(0.1, 0.2);
+    scheduler.noteRoom(20, 100);
+    world.runFor(30_000 * MS_NS);
+    assertThat(shareOf(use)).isBetween(0.22, 0.5);
   }
 
   private void hangAllTurns() {

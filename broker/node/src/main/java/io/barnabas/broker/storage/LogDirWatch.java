@@ -166,6 +166,7 @@ public final class LogDirWatch {
     partitions.rooms().allow(path, reserve.allowed(room), capacity);
     noteShortage(path, reserve.allowed(room) < capacity.shortBytes());
     noteRoom(path, room);
+    home.disk().of(path).scheduler(home.clock()).noteRoom(reserve.allowed(room), room.totalBytes());
     if (before.hasFailed()) {
       log.info("The log directory {} works again; its partitions are opened again", path);
       partitions.offline().recover(path);
