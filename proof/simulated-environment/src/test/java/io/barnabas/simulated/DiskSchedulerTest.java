@@ -128,10 +128,11 @@ class DiskSchedulerTest {
     world.runFor(25_000 * MS_NS);
     assertThat(shareOf(use)).isLessThan(0.1);
     world.runFor(600_000 * MS_NS);
-    assertThat(shareOf(use)).isBetween(0.1, 0.2);
+    double withRoom = shareOf(use);
+    assertThat(withRoom).isBetween(0.1, 0.2);
     scheduler.noteRoom(20, 100);
     world.runFor(30_000 * MS_NS);
-    assertThat(shareOf(use)).isBetween(0.22, 0.5);
+    assertThat(shareOf(use)).isBetween(1.5 * withRoom, 0.5);
   }
 
   private void hangAllTurns() {

@@ -75,12 +75,14 @@ record LongCappedRow(CloudVolume.Kind kind) implements Row {
     List<Long> percent = new ArrayList<>();
     List<Long> p99Ms = new ArrayList<>();
     List<Long> usedMegabytes = new ArrayList<>();
+    long startNs = System.nanoTime();
     for (int at = 0; at < STEPS; at++) {
       if (at == OUTAGE_TO) {
         PageCache.forget(session.broker().folder()); // as if the outage had outlasted the memory
       }
       store.setDown(at >= OUTAGE_FROM && at < OUTAGE_TO);
-      SteadyClients.Outcome outcome = clients.run(step, perSecond);
+      long endNs = startNs + (at + 1) * step.toNanos();
+      SteadyClients.Outcome outcome = clients.run(step, perSecond, () -> System.nanoTime() > endNs);
       percent.add(Math.round(100 * outcome.rateShare()));
       p99Ms.add(outcome.endToEndNanos().getValueAtPercentile(99) / 1_000_000);
       usedMegabytes.add((disk.getTotalSpace() - disk.getUnallocatedSpace()) / 1_000_000);
