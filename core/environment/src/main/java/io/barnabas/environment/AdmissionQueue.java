@@ -124,14 +124,10 @@ final class AdmissionQueue<T> {
     }
   }
 
-  private record Running(DiskUse use, long startNs) {}
-
-  private Line line(DiskUse use, long nowNs) {
-    return lines.computeIfAbsent(use, it -> new Line(it, nowNs));
-  }
+  private record Running(AdmissionQueue<?>.Line line, long startNs) {}
 
   void add(DiskUse use, T turn, long nowNs) {
-    Line line = line(use, nowNs);
+    Line line = lines.computeIfAbsent(use, it -> new Line(it, nowNs));
     if (line.waiting.isEmpty()) {
       line.busyFromNs = nowNs - line.restFromNs > IDLE_NS ? nowNs : line.busyFromNs;
       line.usedNs = Math.max(line.usedNs, virtualNs); // an idle class saves no credit
@@ -166,7 +162,7 @@ final class AdmissionQueue<T> {
     T turn = next.waiting.removeFirst();
     virtualNs = Math.max(virtualNs, next.usedNs);
     next.start(nowNs);
-    running.put(turn, new Running(next.use, nowNs));
+    running.put(turn, new Running(next, nowNs));
     peak = Math.max(peak, running.size());
     return turn;
   }
@@ -207,7 +203,7 @@ final class AdmissionQueue<T> {
   void end(T turn, long nowNs) {
     Running ended = running.remove(turn);
     if (ended != null) {
-      line(ended.use(), nowNs).end(nowNs - ended.startNs(), nowNs);
+      ended.line().end(nowNs - ended.startNs(), nowNs);
     }
   }
 

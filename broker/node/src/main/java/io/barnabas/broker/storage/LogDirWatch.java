@@ -2,7 +2,6 @@ package io.barnabas.broker.storage;
 
 import static io.barnabas.environment.Stages.outcome;
 
-import io.barnabas.broker.partition.AppendAllowances.Capacity;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.config.StorageConfig;
@@ -162,9 +161,8 @@ public final class LogDirWatch {
       return LOOK_EVERY_MS;
     }
     note(DirectoryState.usable(path, room));
-    Capacity capacity = DiskReserve.capacityOf(room, limitBytes);
-    partitions.rooms().allow(path, reserve.allowed(room), capacity);
-    noteShortage(path, reserve.allowed(room) < capacity.shortBytes());
+    partitions.rooms().allow(path, reserve.allowed(room), DiskReserve.capacityOf(room, limitBytes));
+    noteShortage(path, room.usableBytes() < reserve.shortBelowBytes(room.totalBytes()));
     noteRoom(path, room);
     home.disk().of(path).scheduler(home.clock()).noteRoom(reserve.allowed(room), room.totalBytes());
     if (before.hasFailed()) {
