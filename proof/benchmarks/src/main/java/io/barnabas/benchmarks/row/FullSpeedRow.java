@@ -26,6 +26,9 @@ record FullSpeedRow(String name, List<Load> loads) implements Row {
 
   private static final int PARTITIONS = 12;
 
+  /** Three JVMs on busy cores take minutes to compile. Single records write little meanwhile. */
+  private static final int WARM_UPS = 12;
+
   /** A load's {@link Metric}s start with its name. */
   enum Load {
     FULL_SPEED_SINGLES(3, 1, 1, ProduceRow.VALUE_BYTES),
@@ -81,7 +84,12 @@ record FullSpeedRow(String name, List<Load> loads) implements Row {
       }
       LongSupplier bytes = () -> ProduceRow.acknowledged(workloads) * batch.sizeInBytes();
       // No pause follows, so a broker that does not sync is measured while Linux writes back.
-      run(cluster, generator, bytes, session.windows().warmUp());
+      session
+          .warmingUpLonger(load == Load.FULL_SPEED_SINGLES ? WARM_UPS : 1)
+          .warmUp(
+              load.title(),
+              () -> run(cluster, generator, bytes, session.windows().warmUp()),
+              () -> cluster.sum(ProcessFigures::compilerSeconds));
       session.profiler().begin(session.broker().pid());
       Session.Measurement window =
           load == Load.FULL_SPEED_TOOL
