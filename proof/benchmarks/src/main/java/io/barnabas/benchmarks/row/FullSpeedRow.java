@@ -26,27 +26,28 @@ record FullSpeedRow(String name, List<Load> loads) implements Row {
 
   private static final int PARTITIONS = 12;
 
-  /** Three JVMs on busy cores take minutes to compile. Single records write little meanwhile. */
-  private static final int WARM_UPS = 12;
-
   /** A load's {@link Metric}s start with its name. */
   enum Load {
-    FULL_SPEED_SINGLES(3, 1, 1, ProduceRow.VALUE_BYTES),
-    FULL_SPEED_16KB(1, 5, 160, ProduceRow.VALUE_BYTES),
-    FULL_SPEED_1MB(1, 2, 1_000, 1_030),
+    FULL_SPEED_SINGLES(3, 1, 1, ProduceRow.VALUE_BYTES, 12),
+    FULL_SPEED_16KB(1, 5, 160, ProduceRow.VALUE_BYTES, 6),
+    FULL_SPEED_1MB(1, 2, 1_000, 1_030, 2),
     /** The generator only warms up, with batches like those of Kafka's tool. */
-    FULL_SPEED_TOOL(1, 5, 15, 1_024);
+    FULL_SPEED_TOOL(1, 5, 15, 1_024, 3);
 
     private final int connectionsPerPartition;
     private final int inFlight;
     private final int records;
     private final int valueBytes;
 
-    Load(int connectionsPerPartition, int inFlight, int records, int valueBytes) {
+    /** Three JVMs on busy cores compile for minutes, in which large batches would fill the disk. */
+    private final int warmUps;
+
+    Load(int connectionsPerPartition, int inFlight, int records, int valueBytes, int warmUps) {
       this.connectionsPerPartition = connectionsPerPartition;
       this.inFlight = inFlight;
       this.records = records;
       this.valueBytes = valueBytes;
+      this.warmUps = warmUps;
     }
 
     String title() {
@@ -85,7 +86,7 @@ record FullSpeedRow(String name, List<Load> loads) implements Row {
       LongSupplier bytes = () -> ProduceRow.acknowledged(workloads) * batch.sizeInBytes();
       // No pause follows, so a broker that does not sync is measured while Linux writes back.
       session
-          .warmingUpLonger(load == Load.FULL_SPEED_SINGLES ? WARM_UPS : 1)
+          .warmingUpLonger(load.warmUps)
           .warmUp(
               load.title(),
               () -> run(cluster, generator, bytes, session.windows().warmUp()),
