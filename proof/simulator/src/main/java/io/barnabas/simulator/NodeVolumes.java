@@ -17,9 +17,13 @@ public final class NodeVolumes {
 
   private NodeVolumes() {}
 
+  public static boolean areCapped() {
+    return Boolean.getBoolean("capped");
+  }
+
   public static SimulatedVolume create(SimulatedWorld world, Path root) {
     SimulatedVolume volume = world.newVolume(root);
-    if (Boolean.getBoolean("capped")) {
+    if (areCapped()) {
       // Alike for all nodes, because a far slower disk stays out of the ISR by design.
       volume.cap(CAPS.get(Math.floorMod(world.seed(), CAPS.size())));
     }

@@ -84,7 +84,7 @@ public record SeedRange(long first, long count) {
     }
 
     private static String command(String test, long seed) {
-      String capped = Boolean.getBoolean("capped") ? " --capped" : "";
+      String capped = NodeVolumes.areCapped() ? " --capped" : "";
       return "proof/simulator/run%s --seed %d %s".formatted(capped, seed, test);
     }
   }

@@ -5,6 +5,7 @@ import io.barnabas.simulated.FaultPlan;
 import io.barnabas.simulated.SeededRandomness;
 import io.barnabas.simulated.SimulatedLink;
 import io.barnabas.simulated.SimulatedWorld;
+import io.barnabas.simulator.NodeVolumes;
 import io.barnabas.simulator.Patience;
 import java.util.EnumSet;
 import java.util.List;
@@ -15,6 +16,12 @@ import org.slf4j.LoggerFactory;
 
 /** Puts a cluster under a light load through a hiccup, and measures what the producers notice. */
 final class HiccupScenario {
+  /**
+   * Scales both the fetches and the burst that outruns them. Each fetch waits for a sync, and on
+   * 500 IOPS one batch a sync is less than a writer sends.
+   */
+  static final int BACKLOG_SCALE = NodeVolumes.areCapped() ? 5 : 1;
+
   private static final Logger LOG = LoggerFactory.getLogger(HiccupScenario.class);
   private static final long MS = 1_000_000;
 
@@ -83,7 +90,7 @@ final class HiccupScenario {
     if (hasBacklog) {
       ClusterNode leader = cluster.broker(victimOf(hiccup));
       others(leader, cluster.brokers()).forEach(it -> link(leader, it).slowBy(50 * MS));
-      plain.setRate(10 * PlainProducer.RECORDS_PER_SECOND);
+      plain.setRate(10 * BACKLOG_SCALE * PlainProducer.RECORDS_PER_SECOND);
       pass(2_000 * MS);
       plain.setRate(PlainProducer.RECORDS_PER_SECOND);
     }

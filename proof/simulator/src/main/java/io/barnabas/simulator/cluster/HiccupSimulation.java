@@ -108,7 +108,7 @@ public final class HiccupSimulation implements Simulation {
   private static Result run(long seed, Plan plan, Map<String, String> timeouts) {
     Map<String, String> settings = new HashMap<>(timeouts);
     if (plan.hasBacklog()) {
-      settings.put("replica.fetch.max.bytes", "200");
+      settings.put("replica.fetch.max.bytes", Integer.toString(200 * HiccupScenario.BACKLOG_SCALE));
     }
     ClusterRun run = newRun(seed, plan.shape(), settings);
     HiccupScenario scenario = run.startForHiccups();
