@@ -76,7 +76,7 @@ public final class Heartbeats {
   private Supplier<CompletionStage<Void>> preparation = Stages::done;
   private @Nullable Task leaveDeadline;
   private boolean isFailing;
-  private boolean isReplaced;
+  private boolean isOut;
 
   /** What heartbeats say of their broker, and what the controller may ask of it. */
   public interface Broker {
@@ -114,7 +114,8 @@ public final class Heartbeats {
   }
 
   /**
-   * Begins; completes when the broker is in service and its own image says so.
+   * Begins; completes when the broker is in service and its own image says so, and fails if it is
+   * unregistered before that.
    *
    * @param brokerEpoch what the registration gave
    * @param failed tells the log directories that can't be used
@@ -285,21 +286,34 @@ public final class Heartbeats {
     return self != null && self.epoch() == epoch && self.isInService();
   }
 
-  private void tellIfReplaced() {
-    BrokerRegistration holder = controller.image().brokers().get(nodeId);
-    if (!isReplaced && holder != null && holder.epoch() > epoch) {
-      isReplaced = true;
+  /** It does not register again by itself, which would undo what an operator has done. */
+  private void tellIfOut() {
+    ClusterImage image = controller.image();
+    BrokerRegistration holder = image.brokers().get(nodeId);
+    if (isOut || image.offset() < epoch || (holder != null && holder.epoch() <= epoch)) {
+      return;
+    }
+    isOut = true;
+    if (holder != null) {
       log.error(
           "Another process has registered as broker {}, at {}. This one is no longer part of the cluster. Stop the process that has the wrong node.id; if that is the other one, restart this one",
           nodeId,
           holder.endpoints().stream().map(it -> it.host() + ":" + it.port()).toList());
+      return;
+    }
+    String message =
+        "Broker %d was unregistered, and is no longer part of the cluster. If that was a mistake, restart it"
+            .formatted(nodeId);
+    if (!inService.completeExceptionally(
+        new RefusedException(ErrorCode.BROKER_ID_NOT_REGISTERED, message))) {
+      log.error(message);
     }
   }
 
   /** One line for an outage, however long it is. */
   private void complain(@Nullable Throwable failure) {
     if (failure != null && !tasks.isClosed()) {
-      tellIfReplaced();
+      tellIfOut();
       if (!isFailing) {
         log.warn(
             "Broker heartbeat to the controller failed: {}", Stages.causeOf(failure).getMessage());

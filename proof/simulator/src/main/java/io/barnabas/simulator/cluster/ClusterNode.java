@@ -55,7 +55,6 @@ final class ClusterNode {
   private boolean isScrapped;
   private FaultPlan flaws = FaultPlan.NONE;
   private long pausedUntilNs;
-  private long startedNs;
   private long readyNs;
 
   /**
@@ -125,10 +124,6 @@ final class ClusterNode {
     return life != null && life.broker != null;
   }
 
-  boolean isStartingFor(long durationNs) {
-    return life != null && !isReady() && world.nowNs() - startedNs > durationNs;
-  }
-
   /** Starts the program; does nothing while it runs. */
   void start() {
     if (life != null || isScrapped) {
@@ -137,7 +132,6 @@ final class ClusterNode {
     int shards = hasFixedShards ? config.numWorkerThreads() : 1 + chance.nextInt(4);
     Life begun = new Life(world.start(volume, shards));
     life = begun;
-    startedNs = world.nowNs();
     watch.when(
         Broker.start(
             config,

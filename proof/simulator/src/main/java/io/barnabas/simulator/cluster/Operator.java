@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Operator {
   private static final long ASK_AGAIN_NS = 300_000_000;
-  private static final long STUCK_START_NS = 10_000_000_000L;
 
   private final ClusterRun run;
   private final SimulatedCluster cluster;
@@ -126,13 +125,9 @@ final class Operator {
     balanced.complete(null);
   }
 
-  /**
-   * A delayed repetition of the request may unregister the successor too, as in Kafka. If that
-   * happens during its start, it never becomes ready.
-   */
+  /** A delayed repetition of the request may unregister the successor too, as in Kafka. */
   private void restartIfForgotten(ClusterNode node) {
-    if ((node.isReady() || node.isStartingFor(STUCK_START_NS))
-        && !cluster.image().brokers().containsKey(node.id())) {
+    if (node.isReady() && !cluster.image().brokers().containsKey(node.id())) {
       node.end(false);
       node.start();
     }
