@@ -19,6 +19,7 @@ class NativeLibrariesTest {
   private static final String STEPS =
       """
       ip link set lo up
+      export HOME=$PWD # the real one may list the data of another broker on port 9092
       mkdir temp; mount -t tmpfs -o ro,noexec none temp
       export KAFKA_OPTS="-XX:TieredStopAtLevel=1 -Djava.io.tmpdir=$PWD/temp -Dio.netty.native.workdir=$PWD/temp"
       bin/barnabas secure
