@@ -93,12 +93,23 @@ final class AdmissionQueue<T> {
       maxRestNs = use == DiskUse.SCRUB ? MAX_SCRUB_REST_NS : use.canWait() ? MAX_REST_NS : 0;
     }
 
-    /** Falls as housekeeping falls behind. The scrub never ends, and so is never behind. */
+    /** The scrub never ends, and so is never behind. */
+    boolean canFallBehind() {
+      return use.canWait() && use != DiskUse.SCRUB;
+    }
+
+    /** Falls as housekeeping falls behind, until its busy classes together have their share. */
     double restFactor() {
-      long busyNs = use.canWait() && use != DiskUse.SCRUB ? restFromNs - busyFromNs : 0;
+      if (!canFallBehind()) {
+        return MAX_REST_FACTOR;
+      }
+      long classes =
+          lines.values().stream()
+              .filter(it -> it.canFallBehind() && restFromNs - it.restFromNs <= IDLE_NS)
+              .count();
       return Math.clamp(
-          (double) FAR_BEHIND_NS / Math.max(1, busyNs),
-          isFilling ? 1 : MIN_REST_FACTOR,
+          (double) FAR_BEHIND_NS / Math.max(1, restFromNs - busyFromNs),
+          classes * (1 + (isFilling ? 1 : MIN_REST_FACTOR)) - 1,
           MAX_REST_FACTOR);
     }
 
@@ -119,8 +130,10 @@ final class AdmissionQueue<T> {
       restNs = Math.min(maxRestNs, (long) (restFactor() * workedNs));
     }
 
+    /** Beside readers, housekeeping that is behind gets the same share as beside appends. */
     private void charge(long durationNs) {
-      usedNs += (long) (durationNs * restFactor() / MAX_REST_FACTOR) / use.weight;
+      usedNs +=
+          (long) (durationNs * Math.min(1, restFactor() / DiskUse.COLD_READ.weight)) / use.weight;
     }
   }
 

@@ -32,6 +32,7 @@ final class WriteBacklog {
   private long startNs;
   private long journal;
   private long direct;
+  private long secondCopies;
   private long background;
   private long backlogBytes;
   private long backlogNs;
@@ -54,11 +55,14 @@ final class WriteBacklog {
   /** The bytes per nanosecond that producers could keep up while logs wrote twice. */
   private double rateToBeat;
 
+  /** The bytes per nanosecond that reads and housekeeping took beside {@link #rateToBeat}. */
+  private double usualBackground;
+
   /** How often in a row logs have written once without a gain. A gain ends the count. */
   private int failures;
 
   /** In bytes per nanosecond. {@code full} is what the device moved during the backlog. */
-  private record Rates(double produced, double needed, double full) {}
+  private record Rates(double produced, double needed, double full, double background) {}
 
   void noteJournal(long bytesPerFile) {
     fileBytes = Math.min(fileBytes, bytesPerFile);
@@ -70,7 +74,9 @@ final class WriteBacklog {
   }
 
   void count(DiskUse use, long bytes) {
-    background += use.weight > 0 ? bytes : 0;
+    boolean isSecondCopy = use == DiskUse.WRITE_BACK || use == DiskUse.FLUSH;
+    secondCopies += isSecondCopy ? bytes : 0;
+    background += use.weight > 0 && !isSecondCopy ? bytes : 0;
     switch (use) {
       case JOURNAL -> {} // counted by its commits, without the zeros that fill a new file
       case WRITE_BACK, FLUSH -> leadBytes -= bytes;
@@ -105,7 +111,7 @@ final class WriteBacklog {
       return;
     }
     startNs = nowNs;
-    journal = direct = background = backlogBytes = backlogNs = 0;
+    journal = direct = secondCopies = background = backlogBytes = backlogNs = 0;
   }
 
   /** Takes two periods, because a stall lowers the rates of one and raises the need of the next. */
@@ -116,7 +122,8 @@ final class WriteBacklog {
         new Rates(
             (double) produced / periodNs,
             (double) (produced + journal) / periodNs,
-            (double) backlogBytes / Math.max(1, backlogNs));
+            (double) backlogBytes / Math.max(1, backlogNs),
+            (double) background / periodNs);
     previous = backlogNs > periodNs / 8 ? now : null;
     if (partsWritingOnce > 0) {
       // One period and a margin, so that the return ends before producers have to wait.
@@ -129,6 +136,7 @@ final class WriteBacklog {
       double full = Math.max(before.full(), now.full());
       if ((before.needed() + now.needed()) / 2 > NEARLY * full) {
         rateToBeat = Math.min(full, before.produced() + now.produced()) / 2;
+        usualBackground = (before.background() + now.background()) / 2;
         change(PARTS);
       }
     }
@@ -137,8 +145,9 @@ final class WriteBacklog {
   private void review(long periodNs) {
     double produced = (double) (journal + direct) / periodNs;
     failures = NEARLY * produced > rateToBeat ? 0 : failures;
-    // Producers who wrote twice would have got half of what background work has taken.
-    if (produced + background / 2.0 / periodNs < NEARLY * rateToBeat) {
+    // Producers who wrote twice would have got half of what other work now takes in addition.
+    double taken = Math.max(0, (double) (secondCopies + background) / periodNs - usualBackground);
+    if (produced + taken / 2 < NEARLY * rateToBeat) {
       change(0);
     } else if (NEARLY * NEARLY * produced > 2 * rateToBeat) {
       change(0); // only a device that has become faster allows more than double

@@ -14,16 +14,17 @@ class WriteBacklogTest {
 
   WriteBacklogTest() {
     backlog.noteJournal(1 << 20);
-    secondsOfOverload();
+    secondsOfOverload(0);
   }
 
   /** Returns how long logs have kept writing twice. */
-  private double secondsOfOverload() {
+  private double secondsOfOverload(int uploaded) {
     long startNs = nowNs;
     while (backlog.partsWritingOnce() == 0) {
       backlog.noteCommit(30 * STEP_BYTES);
       backlog.count(DiskUse.JOURNAL, 30 * STEP_BYTES);
       backlog.count(DiskUse.WRITE_BACK, 30 * STEP_BYTES);
+      backlog.count(DiskUse.UPLOAD, uploaded * STEP_BYTES);
       backlog.advance(nowNs += STEP_NS, true);
     }
     return (nowNs - startNs) / 1e9;
@@ -55,12 +56,21 @@ class WriteBacklogTest {
   void aLossIsRepeatedEverMoreRarely() {
     for (double pause : new double[] {3, 6, 12, 24, 48, 48}) {
       assertThat(secondsOfWritingOnce(20, 0)).isEqualTo(3);
-      assertThat(secondsOfOverload()).isBetween(pause, pause + 1);
+      assertThat(secondsOfOverload(0)).isBetween(pause, pause + 1);
     }
   }
 
   @Test
-  void theShareOfUploadsIsNoLoss() {
+  void steadyUploadsHideNoLoss() {
+    secondsOfWritingOnce(20, 0);
+    secondsOfOverload(15);
+
+    assertThat(secondsOfWritingOnce(20, 15)).isEqualTo(3);
+    assertThat(backlog.partsWritingOnce()).isZero();
+  }
+
+  @Test
+  void theShareOfNewUploadsIsNoLoss() {
     secondsOfWritingOnce(20, 30);
 
     assertThat(backlog.partsWritingOnce()).isPositive();

@@ -111,11 +111,8 @@ class DiskSchedulerTest {
     assertThat(shareOf(DiskUse.SCRUB)).isBetween(0.001, shareOf(DiskUse.COLD_READ) / 20);
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"UPLOAD", "COMPACTION", "MOVE"})
-  void housekeepingGetsMoreTimeAsItFallsBehindAndAsTheDiskFills(DiskUse use) {
+  private void needDeviceForAppends() {
     Shard shard = shards.getFirst();
-    commitForEver();
     Stages.watch(
         Stages.repeat(
             shard,
@@ -123,6 +120,32 @@ class DiskSchedulerTest {
                 Stages.after(shard, 100)
                     .thenRun(scheduler::noteUrgentRebuild)
                     .thenApply(_ -> true)));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"APPEND", "COLD_READ", "REBUILD"})
+  void allHousekeepingTogetherStaysWithinItsShare(DiskUse beside) {
+    List<DiskUse> uses = List.of(DiskUse.UPLOAD, DiskUse.COMPACTION);
+    commitForEver();
+    if (beside == DiskUse.APPEND) {
+      needDeviceForAppends();
+    } else {
+      flood(beside);
+    }
+    uses.forEach(this::flood);
+
+    world.runFor(200_000 * MS_NS);
+    assertThat(uses.stream().mapToDouble(this::shareOf).sum()).isBetween(0.1, 0.21);
+    scheduler.noteRoom(20, 100);
+    world.runFor(60_000 * MS_NS);
+    assertThat(uses.stream().mapToDouble(this::shareOf).sum()).isBetween(0.25, 0.5);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UPLOAD", "COMPACTION", "MOVE"})
+  void housekeepingGetsMoreTimeAsItFallsBehindAndAsTheDiskFills(DiskUse use) {
+    commitForEver();
+    needDeviceForAppends();
     flood(use);
 
     world.runFor(25_000 * MS_NS);
