@@ -6,6 +6,7 @@ import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.UnregisterBrokerRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -139,6 +140,19 @@ class CutOffNodeTest {
     cluster.vanish(2);
 
     assertThat(cutOffAmong(3)).isEmpty();
+  }
+
+  @Test
+  void anUnregisteredBrokerReportsALostQuorumOnlyIfItIsLost() {
+    startWithBrokers();
+    cluster.connect(2).ask(0, new UnregisterBrokerRequest().brokerId(4));
+    cluster.world().runFor(20 * SECOND_NS);
+    assertThat(cluster.broker(4).metrics().reachesController()).isTrue();
+    assertThat(cluster.broker(4).observed().whyBroken().orElseThrow()).contains("registered");
+
+    cluster.kill(1);
+    cluster.world().runFor(20 * SECOND_NS);
+    assertThat(cluster.broker(4).metrics().reachesController()).isFalse();
   }
 
   @Test

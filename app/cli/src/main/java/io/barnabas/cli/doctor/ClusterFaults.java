@@ -81,9 +81,12 @@ record ClusterFaults(HealthReading reading, List<String> unserved) {
     for (int id : health.brokersDown()) {
       findings.add(
           Finding.fault(
-              "Broker %d is down: it %s. Start it, or look at its log."
+              "Broker %d is down: it %s it, or look at its log."
                   .formatted(
-                      id, responds(id) ? "is fenced or not registered" : "does not respond")));
+                      id,
+                      responds(id)
+                          ? "is fenced or not registered. Restart"
+                          : "does not respond. Start")));
     }
     for (int id : health.controllersDown()) {
       if (!isDown(id)) {

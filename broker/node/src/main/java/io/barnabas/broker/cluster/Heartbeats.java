@@ -64,6 +64,7 @@ public final class Heartbeats {
   private final CompletableFuture<Void> left = new CompletableFuture<>();
   private volatile long epoch = -1;
   private volatile long takenNs;
+  private volatile long respondedNs;
   private volatile boolean areReportsRead;
   private long nextNewsNs;
   private long soonMs = SOON_MS;
@@ -123,7 +124,7 @@ public final class Heartbeats {
   public CompletionStage<Void> start(long brokerEpoch, Supplier<List<Uuid>> failed) {
     failedDirectories = failed;
     epoch = brokerEpoch;
-    takenNs = home.clock().monotonicNs();
+    takenNs = respondedNs = home.clock().monotonicNs();
     if (!isLocal) {
       pauses.watch(tasks);
     }
@@ -195,7 +196,16 @@ public final class Heartbeats {
 
   /** How long ago the controller took the last one. Any thread. */
   public long silenceMs() {
-    return isLocal ? 0 : TimeUnit.NANOSECONDS.toMillis(home.clock().monotonicNs() - takenNs);
+    return msSince(takenNs);
+  }
+
+  /** How long ago the controller took one, or refused this broker's registration. Any thread. */
+  public long unansweredMs() {
+    return msSince(respondedNs);
+  }
+
+  private long msSince(long ns) {
+    return isLocal ? 0 : TimeUnit.NANOSECONDS.toMillis(home.clock().monotonicNs() - ns);
   }
 
   /**
@@ -253,14 +263,19 @@ public final class Heartbeats {
       return 0;
     }
     ErrorCode error = ErrorCode.forCode(answer.errorCode());
+    if (error == ErrorCode.NONE
+        || error == ErrorCode.BROKER_ID_NOT_REGISTERED
+        || error == ErrorCode.STALE_BROKER_EPOCH) {
+      respondedNs =
+          controller instanceof ActiveController active
+              ? active.contactNs()
+              : home.clock().monotonicNs();
+    }
     if (error != ErrorCode.NONE) {
       throw new RefusedException(
           Objects.requireNonNullElse(error, ErrorCode.UNKNOWN_SERVER_ERROR), String.valueOf(error));
     }
-    takenNs =
-        controller instanceof ActiveController active
-            ? active.contactNs()
-            : home.clock().monotonicNs();
+    takenNs = respondedNs;
     Optional<List<PartitionId>> handOvers = BrokerReport.handOversIn(answer);
     areReportsRead = handOvers.isPresent();
     broker.handOver(handOvers.orElse(List.of()));

@@ -33,10 +33,9 @@ public record NodeHealth(BrokerConfig config, ClusterMember member) {
 
   /** Reports only faults local to this node, not those that affect all nodes at once. */
   public Optional<String> whyBroken() {
-    return whyUnhealthy()
-        .or(
-            () ->
-                config.cluster().isBroker() ? ask(member.home(), this::ofDisks) : Optional.empty());
+    return config.cluster().isBroker()
+        ? ofRegistration().or(this::whyUnhealthy).or(() -> ask(member.home(), this::ofDisks))
+        : whyUnhealthy();
   }
 
   public Optional<String> whyNotReady() {
@@ -67,12 +66,18 @@ public record NodeHealth(BrokerConfig config, ClusterMember member) {
   private Optional<String> ofBroker() {
     BrokerRegistration self = member.controller().image().brokers().get(config.nodeId());
     if (self == null || !self.isInService()) {
-      return Optional.of("the broker is fenced or shutting down");
+      return ofRegistration().or(() -> Optional.of("the broker is fenced or shutting down"));
     }
     if (member.areHeartbeatsOverdue()) {
       return Optional.of("no controller has accepted a heartbeat within the session timeout");
     }
     return ofDisks();
+  }
+
+  private Optional<String> ofRegistration() {
+    return member.areHeartbeatsOverdue() && !member.isControllerSilent()
+        ? Optional.of("the controller no longer has this process registered")
+        : Optional.empty();
   }
 
   private Optional<String> ofDisks() {

@@ -100,7 +100,7 @@ final class QuorumContact {
 
   private boolean isLost() {
     return config.cluster().isBroker()
-        ? member.isControllerSilent() || member.areHeartbeatsOverdue()
+        ? member.isControllerSilent()
         : silentMs() > ClusterMember.MAX_SILENCE_MS;
   }
 

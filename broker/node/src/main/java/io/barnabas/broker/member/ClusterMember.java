@@ -399,10 +399,11 @@ public final class ClusterMember {
     return heartbeats.silenceMs() > config.cluster().sessionTimeoutMs();
   }
 
-  /** Whether no controller has accepted this broker's last few heartbeats. Any thread. */
+  /** Whether no controller has answered this broker's last few heartbeats. Any thread. */
   public boolean isControllerSilent() {
     long missedMs = (long) MISSED_HEARTBEATS * config.cluster().heartbeatIntervalMs();
-    return heartbeats.silenceMs() > Math.max(MAX_SILENCE_MS, missedMs);
+    long limitMs = Math.max(MAX_SILENCE_MS, missedMs);
+    return heartbeats.unansweredMs() > Math.min(limitMs, config.cluster().sessionTimeoutMs());
   }
 
   /** How many AlterPartition requests have failed. Any thread. */
