@@ -109,7 +109,7 @@ final class AdmissionQueue<T> {
               .count();
       return Math.clamp(
           (double) FAR_BEHIND_NS / Math.max(1, restFromNs - busyFromNs),
-          classes * (1 + (isFilling ? 1 : MIN_REST_FACTOR)) - 1,
+          classes * (1.0 + (isFilling ? 1 : MIN_REST_FACTOR)) - 1,
           MAX_REST_FACTOR);
     }
 
