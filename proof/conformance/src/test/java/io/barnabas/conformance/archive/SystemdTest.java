@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the Debian package under a real systemd, with the manual's commands. */
@@ -206,6 +207,7 @@ class SystemdTest {
   }
 
   @Test
+  @Timeout(900) // a new checkout first builds that release
   void anUpgradeClosesWhatRelease050LeftOpen() throws IOException {
     String files = "/var/lib/barnabas* /home/disk /srv/shared /var/log/barnabas " + SETTINGS;
     machine.installRelease(PreviousRelease.FIRST_WITH_SCHEDULING);
