@@ -358,18 +358,21 @@ class WindowsTest {
   /** Goes only as far as the formatter, because the compiler of Wine's JDK is too old. */
   @Test
   void mvnwFetchesMavenOnceAndBeginsTheBuild() {
-    // The box has no route out, so Maven is fetched from outside it.
+    // The box has no route out, so Maven and the formatter are fetched from outside it.
     Job.begin(
             folder,
             """
             set -e; cd '%s'; home='%s'; mkdir "$home/source"
             cp -r --parents mvnw.cmd .mvn pom.xml */pom.xml */*/pom.xml build/toolchain build/checker/src "$home/source"
+            ./mvnw -q -f "$home/source" -Dmaven.repo.local='%s' -pl build/checker process-sources
+            rm -r "$home/source/build/checker/target"
             url=$(grep '^maven Windows' build/toolchain/pins | cut -d ' ' -f 4)
             '%s/bin/java' build/toolchain/Download.java "$url" "%s/${url##*/}"
             """
                 .formatted(
                     Archive.checkout().home(),
                     home,
+                    REPOSITORY,
                     System.getProperty("java.home"),
                     home.getParent()))
         .awaitExit(0);
