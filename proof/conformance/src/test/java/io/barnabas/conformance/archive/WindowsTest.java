@@ -359,6 +359,7 @@ class WindowsTest {
   @Test
   void mvnwFetchesMavenOnceAndBeginsTheBuild() {
     // The box has no route out, so Maven and the formatter are fetched from outside it.
+    // The target folder goes, or the formatter's cache would skip the check on Windows.
     Job.begin(
             folder,
             """

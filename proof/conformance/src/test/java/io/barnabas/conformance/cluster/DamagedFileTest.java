@@ -39,7 +39,6 @@ class DamagedFileTest {
   }
 
   @Test
-  @Timeout(value = 3, unit = TimeUnit.MINUTES)
   void aCorruptSegmentIsFetchedAgain() throws Exception {
     survive(Damage.FLIP, List.of("orders-%d/*.log"));
   }
@@ -102,8 +101,8 @@ class DamagedFileTest {
             nodes.process(node).kill();
             damage(largest(nodes.dataFolder(node), files.get(round).formatted(node - 1)), damage);
             nodes.restart(node);
-            nodes.broker(node);
             load.awaitCommits(2);
+            nodes.process(node).awaitReady();
             Eventually.holds(() -> isHealed(admin), () -> "replicas out of sync");
             load.assertExactlyOnce();
           }

@@ -47,6 +47,7 @@ class QuorumFailoverTest {
         producer.send(records());
         create(survivor, "after", 2);
         cluster.restart(active);
+        cluster.process(active).awaitReady();
         Eventually.holds(
             () -> inSync(survivor, TOPIC) == 3, () -> "in sync: " + inSync(survivor, TOPIC));
         theMajorityIsLostAndComesBack(cluster, active % 3 + 1);
@@ -98,6 +99,8 @@ class QuorumFailoverTest {
     cluster.process(third).kill();
     cluster.restart(second);
     cluster.restart(third);
+    cluster.process(second).awaitReady();
+    cluster.process(third).awaitReady();
     Broker asked = cluster.broker(second);
     Eventually.holds(() -> inSync(asked, TOPIC) == 3, () -> "in sync: " + inSync(asked, TOPIC));
   }

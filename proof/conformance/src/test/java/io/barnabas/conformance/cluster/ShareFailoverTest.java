@@ -46,6 +46,7 @@ class ShareFailoverTest {
             nodes.process(id).kill();
             load.awaitProgress();
             nodes.restart(id);
+            nodes.process(id).awaitReady();
             awaitWhole(admin);
           }
           load.assertPromisesKept();

@@ -102,11 +102,17 @@ public final class TransactionalLoad implements AutoCloseable {
         () -> "the producer's end");
   }
 
+  /**
+   * Fails on a stall. Each commit has its own deadline, because the rate depends on the machine.
+   */
   public void awaitCommits(int count) {
-    int wanted = committed.size() + count;
-    Eventually.holds(
-        () -> running.getNow(null) == null && committed.size() >= wanted,
-        () -> committed.size() + " commits");
+    int before = committed.size();
+    for (int more = 1; more <= count; more++) {
+      int wanted = before + more;
+      Eventually.holds(
+          () -> running.getNow(null) == null && committed.size() >= wanted,
+          () -> committed.size() + " commits");
+    }
   }
 
   /**

@@ -63,6 +63,7 @@ class RegistryFailoverTest {
       int restarted = first % 3 + 1;
       cluster.nodes().process(restarted).kill();
       cluster.nodes().restart(restarted);
+      cluster.nodes().process(restarted).awaitReady();
       Eventually.holds(
           () -> hasLogged(cluster, "Growing _schemas from replicas [" + first + "]"),
           () -> "no growth");
