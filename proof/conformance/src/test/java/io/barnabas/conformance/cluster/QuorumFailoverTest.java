@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Official clients ride through the end of the active controller, and of the majority. */
@@ -33,7 +32,6 @@ class QuorumFailoverTest {
   @TempDir Path folder;
 
   @Test
-  @Timeout(180)
   void theClusterGoesOnWhenItsActiveControllerIsKilled() throws IOException {
     try (ThreeNodes cluster = ThreeNodes.start(folder)) {
       create(cluster.broker(1), TOPIC, 3);

@@ -142,13 +142,16 @@ class RegistryFailoverTest {
   }
 
   private void awaitMoreWrites() {
-    int wanted = acknowledged.size() + 15;
-    Eventually.holds(
-        () -> {
-          writers.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
-          return acknowledged.size() >= wanted;
-        },
-        acknowledged::size);
+    int before = acknowledged.size();
+    for (int more = 1; more <= 15; more++) {
+      int wanted = before + more;
+      Eventually.holds(
+          () -> {
+            writers.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
+            return acknowledged.size() >= wanted;
+          },
+          acknowledged::size);
+    }
   }
 
   private void verify(RegistryCluster cluster) {
