@@ -44,10 +44,13 @@ final class AdmissionQueue<T> {
   private static final int MIN_REST_FACTOR = 4;
 
   /**
-   * On a filling disk, housekeeping that has had work for this long gets half of the time. It can
-   * then read what producers write in the other half.
+   * With less of the disk left, housekeeping may get half of the time. It can then read what
+   * producers write in the other half.
    */
-  private static final long FAR_BEHIND_NS = 600_000_000_000L;
+  private static final double FILLING_ROOM = 0.25;
+
+  /** The rest factor is the ramp, divided by how long the class has had work. */
+  private static final long MAX_RAMP_NS = 600_000_000_000L;
 
   /** A class that asks again within this time has kept working. */
   private static final long IDLE_NS = 3_000_000_000L;
@@ -74,6 +77,7 @@ final class AdmissionQueue<T> {
   private boolean isFull;
   private boolean isNeededByAppends;
   private boolean isFilling;
+  private double rampNs = MAX_RAMP_NS;
 
   private final class Line {
     final LinkedHashSet<T> waiting = new LinkedHashSet<>();
@@ -108,7 +112,7 @@ final class AdmissionQueue<T> {
               .filter(it -> it.canFallBehind() && restFromNs - it.restFromNs <= IDLE_NS)
               .count();
       return Math.clamp(
-          (double) FAR_BEHIND_NS / Math.max(1, restFromNs - busyFromNs),
+          rampNs / Math.max(1, restFromNs - busyFromNs),
           classes * (1.0 + (isFilling ? 1 : MIN_REST_FACTOR)) - 1,
           MAX_REST_FACTOR);
     }
@@ -228,8 +232,13 @@ final class AdmissionQueue<T> {
     isNeededByAppends = isNeeded;
   }
 
-  void noteFilling(boolean isFilling) {
-    this.isFilling = isFilling;
+  /**
+   * The ramp falls steeply with the room, because the last tenth of a disk may last only a minute,
+   * while a disk that retention keeps four fifths full is in no hurry.
+   */
+  void noteRoom(double shareOfDisk) {
+    isFilling = shareOfDisk < FILLING_ROOM;
+    rampNs = MAX_RAMP_NS * (isFilling ? Math.pow(shareOfDisk / FILLING_ROOM, 3) : 1);
   }
 
   void noteCommit(boolean isSlow, long nowNs) {

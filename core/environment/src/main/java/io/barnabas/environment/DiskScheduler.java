@@ -91,7 +91,7 @@ public final class DiskScheduler {
 
   /** Notes how much of the disk producers may still fill. */
   public void noteRoom(long allowedBytes, long totalBytes) {
-    exclusive.execute(() -> queue.noteFilling(allowedBytes < totalBytes / 4));
+    exclusive.execute(() -> queue.noteRoom((double) allowedBytes / totalBytes));
   }
 
   private boolean isUrgent(long nowNs) {

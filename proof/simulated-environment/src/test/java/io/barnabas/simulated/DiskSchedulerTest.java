@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Commits beside endless background work, on a simulated gp3 volume. */
@@ -156,6 +157,30 @@ class DiskSchedulerTest {
     scheduler.noteRoom(20, 100);
     world.runFor(30_000 * MS_NS);
     assertThat(shareOf(use)).isBetween(1.5 * withRoom, 0.5);
+  }
+
+  /** As after an outage of the bucket or a restart, when the backlog is older than the work. */
+  @ParameterizedTest
+  @CsvSource({"UPLOAD, 10, 60", "UPLOAD, 0, 30", "COMPACTION, 5, 30", "MOVE, 5, 30"})
+  void housekeepingGetsItsShareSoonerTheLessRoomIsLeft(DiskUse use, int room, int seconds) {
+    commitForEver();
+    needDeviceForAppends();
+    scheduler.noteRoom(room, 100);
+    flood(use);
+
+    world.runFor(seconds * 1_000 * MS_NS);
+    assertThat(shareOf(use)).isBetween(0.15, 0.5);
+  }
+
+  @Test
+  void aShortCompactionLeavesProducersAloneOnADiskThatIsFourFifthsFull() {
+    commitForEver();
+    needDeviceForAppends();
+    scheduler.noteRoom(20, 100);
+    flood(DiskUse.COMPACTION);
+
+    world.runFor(25_000 * MS_NS);
+    assertThat(shareOf(DiskUse.COMPACTION)).isLessThan(0.1);
   }
 
   private void hangAllTurns() {
