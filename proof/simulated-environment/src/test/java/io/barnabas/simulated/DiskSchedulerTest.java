@@ -168,7 +168,7 @@ class DiskSchedulerTest {
     scheduler.noteRoom(room, 100);
     flood(use);
 
-    world.runFor(seconds * 1_000 * MS_NS);
+    world.runFor(seconds * 1_000L * MS_NS);
     assertThat(shareOf(use)).isBetween(0.15, 0.5);
   }
 
